@@ -1,27 +1,28 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <groupId>io.operatorlib</groupId>
+  <parent>
+    <groupId>io.operatorlib</groupId>
+    <artifactId>operator-lib-bom</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>bom/pom.xml</relativePath>
+  </parent>
   <artifactId>operator-lib-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>operator-lib parent</name>
   <description>Kubernetes operators in Java that can be trusted: a reconciler is a function from what is observed to a plan.</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
-    </license>
-  </licenses>
 
   <modules>
     <module>bom</module>
+    <module>test-support</module>
     <module>operator-lib</module>
     <module>operator-lib-apiserver</module>
     <module>operator-lib-spring-boot-starter</module>
+    <module>operator-lib-spring-boot-test</module>
     <module>operator-lib-simulation</module>
     <module>operator-lib-local-cluster</module>
     <module>operator-lib-testing</module>
+    <module>crash-test</module>
     <module>etcd-operator</module>
     <module>etcd-quickstart</module>
     <module>postgres-operator-sketch</module>
@@ -32,57 +33,54 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains; an older one knows no such option -->
     <unsafe.allowed>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</unsafe.allowed>
     <archunit.version>1.5.0</archunit.version>
-    <assertj.version>3.27.7</assertj.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <!-- 0.15 needs a newer protobuf than client-java brings -->
     <cel.version>0.14.0</cel.version>
-    <client-java.version>27.0.0</client-java.version>
-    <!-- the newest there is; it links with client-java 27 -->
-    <client-java-extended.version>25.0.0</client-java-extended.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <!-- that of client-java, which Immutables would lower -->
-    <gson.version>2.14.0</gson.version>
-    <guava.version>33.6.0-jre</guava.version>
-    <immutables.version>2.12.2</immutables.version>
-    <!-- released more rarely than the rest of Immutables -->
-    <immutables-gson.version>2.12.1</immutables-gson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
-    <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.1</junit.version>
-    <logback.version>1.5.20</logback.version>
-    <micrometer.version>1.15.5</micrometer.version>
-    <netty.version>4.2.15.Final</netty.version>
+    <kotlin.version>2.4.21</kotlin.version>
+    <!-- that of OkHttp's kotlin-stdlib -->
+    <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
+    <!-- that of Spring Boot 3: classes that are compiled against 1.18 call overloads that it does not have -->
+    <micrometer.version>1.15.12</micrometer.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
-    <opentelemetry.version>1.55.0</opentelemetry.version>
     <palantir-format.version>2.103.0</palantir-format.version>
+    <quarkus.version>3.33.2</quarkus.version>
+    <re2j.version>1.8</re2j.version>
     <simpleclient.version>0.16.0</simpleclient.version>
-    <slf4j.version>2.0.17</slf4j.version>
     <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <cyclonedx.version>2.9.1</cyclonedx.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <jacoco.version>0.8.15</jacoco.version>
+    <jar-plugin.version>3.5.0</jar-plugin.version>
     <jib.version>3.5.1</jib.version>
     <resources-plugin.version>3.3.1</resources-plugin.version>
-    <spotless.version>3.11.0</spotless.version>
     <surefire.version>3.6.1</surefire.version>
 
     <!-- a module of programs that use deprecated names sets it to -deprecation -->
     <lint.deprecation>deprecation</lint.deprecation>
 
+    <!-- a library sets the name that its jar has on the module path -->
+    <module.name/>
+
+    <!-- true in the modules that are not published -->
+    <maven.deploy.skip>false</maven.deploy.skip>
+
     <!-- also skips the tests that run after the package phase -->
     <skipTests>false</skipTests>
+
+    <!-- 4 for runs that are long enough for the optimizing compiler to pay off -->
+    <test.jit.level>1</test.jit.level>
 
     <!-- the agent of -Pcoverage is put here -->
     <argLine></argLine>
@@ -113,50 +111,8 @@
       </dependency>
       <dependency>
         <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib</artifactId>
+        <artifactId>test-support</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib-apiserver</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib-spring-boot-starter</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib-simulation</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib-local-cluster</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.operatorlib</groupId>
-        <artifactId>operator-lib-testing</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.kubernetes</groupId>
-        <artifactId>client-java</artifactId>
-        <version>${client-java.version}</version>
-        <exclusions>
-          <!-- pre-22 gencode: a VerifyError waiting to happen, and 13 MB that only ProtoClient uses -->
-          <exclusion>
-            <groupId>io.kubernetes</groupId>
-            <artifactId>client-java-proto</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.kubernetes</groupId>
-        <artifactId>client-java-extended</artifactId>
-        <version>${client-java-extended.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
@@ -167,41 +123,6 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.code.gson</groupId>
-        <artifactId>gson</artifactId>
-        <version>${gson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.immutables</groupId>
-        <artifactId>value-annotations</artifactId>
-        <version>${immutables.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.immutables</groupId>
-        <artifactId>gson</artifactId>
-        <version>${immutables-gson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jspecify</groupId>
-        <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>ch.qos.logback</groupId>
-        <artifactId>logback-classic</artifactId>
-        <version>${logback.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -215,11 +136,6 @@
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-api</artifactId>
-        <version>${opentelemetry.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-sdk-testing</artifactId>
         <version>${opentelemetry.version}</version>
       </dependency>
@@ -227,11 +143,6 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.assertj</groupId>
-        <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -244,11 +155,6 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-clean-plugin</artifactId>
-          <version>3.5.0</version>
-        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
@@ -280,7 +186,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -Dsun.net.httpserver.nodelay=true</argLine>
+            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -296,27 +202,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>${jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
           <version>3.9.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
         </plugin>
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
@@ -328,23 +229,12 @@
           <artifactId>exec-maven-plugin</artifactId>
           <version>${exec-plugin.version}</version>
         </plugin>
-        <plugin>
-          <groupId>org.cyclonedx</groupId>
-          <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>${cyclonedx.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>${enforcer-plugin.version}</version>
         <executions>
           <execution>
             <id>machine</id>
@@ -360,6 +250,15 @@
                 <requireMavenVersion>
                   <version>[3.8,)</version>
                 </requireMavenVersion>
+                <!-- no test dependency may lower a library below the version that users get -->
+                <requireUpperBoundDeps>
+                  <includes>
+                    <include>io.kubernetes:client-java-api</include>
+                    <include>com.google.code.gson:gson</include>
+                    <include>com.squareup.okhttp3:okhttp-jvm</include>
+                    <include>io.micrometer:micrometer-core</include>
+                  </includes>
+                </requireUpperBoundDeps>
               </rules>
             </configuration>
           </execution>
@@ -369,6 +268,101 @@
   </build>
 
   <profiles>
+    <!-- Every jar contains the licence. -->
+    <profile>
+      <id>licence</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licence</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${project.basedir}/..</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Adds sources and Javadoc to the profile of this name in the BOM. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <!-- no published POM refers to this one -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+                <configuration>
+                  <forceCreation>true</forceCreation>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+                  <doclint>all,-missing</doclint>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <notimestamp>true</notimestamp>
+                  <quiet>true</quiet>
+                  <bottom>Apache License 2.0</bottom>
+                  <legacyMode>true</legacyMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- A module of its own, left out of every ordinary build: it measures, and asserts nothing. -->
     <profile>
       <id>benchmarks</id>
@@ -380,6 +374,9 @@
     <!-- The sizes that promises name, where the daily ones are smaller. -->
     <profile>
       <id>nightly</id>
+      <properties>
+        <test.jit.level>4</test.jit.level>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -389,6 +386,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <operatorlib.episodes>200</operatorlib.episodes>
+                  <operatorlib.recoveries>50</operatorlib.recoveries>
                   <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
                   <operatorlib.postgres.episodes>50</operatorlib.postgres.episodes>
                 </systemPropertyVariables>
@@ -405,10 +403,13 @@
                   <operatorlib.elector.seeds>10000</operatorlib.elector.seeds>
                   <operatorlib.seeds.engine>10000</operatorlib.seeds.engine>
                   <operatorlib.seeds.informer>10000</operatorlib.seeds.informer>
+                  <operatorlib.expiry.seeds>10000</operatorlib.expiry.seeds>
                   <operatorlib.sim.every>1</operatorlib.sim.every>
                   <operatorlib.sim.seeds>20</operatorlib.sim.seeds>
                   <operatorlib.chaos.seeds>1000</operatorlib.chaos.seeds>
                   <operatorlib.chaos.seeds.etcd>10000</operatorlib.chaos.seeds.etcd>
+                  <operatorlib.chaos.seeds.etcd-upgraded>10000</operatorlib.chaos.seeds.etcd-upgraded>
+                  <operatorlib.chaos.seeds.etcd-restored>10000</operatorlib.chaos.seeds.etcd-restored>
                   <operatorlib.chaos.seeds.postgres>100</operatorlib.chaos.seeds.postgres>
                   <operatorlib.blind.whole>true</operatorlib.blind.whole>
                   <operatorlib.conversion.objects>10000</operatorlib.conversion.objects>
@@ -462,7 +463,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>${spotless.version}</version>
             <configuration>
               <java>
                 <palantirJavaFormat>

@@ -11,6 +11,7 @@
   <description>One small operator, three ways, side by side. Asserts nothing.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- SideBySide, QueueBenchmark, HeapPerPod or ServerSpeed -->
     <benchmark>SideBySide</benchmark>
     <resources>2000</resources>
@@ -30,7 +31,6 @@
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib-testing</artifactId>
     </dependency>
-    <!-- the same for both: else the older one of client-java-extended would win -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java</artifactId>

@@ -11,6 +11,7 @@
   <description>Checks that programs written against earlier versions still compile and run, and that no public name is lost.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.10.1</asm.version>
     <!-- programs written against earlier versions use names that are deprecated now, and keep working -->
     <lint.deprecation>-deprecation</lint.deprecation>
@@ -38,8 +39,25 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>crash-test</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-nop</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
-    <!-- optional in operator-lib, and its signatures name them -->
+    <!-- optional or provided in those modules, and their signatures name them -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-extended</artifactId>
@@ -48,6 +66,18 @@
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
 

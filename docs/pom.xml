@@ -10,6 +10,10 @@
   <name>docs</name>
   <description>The code that the pages show, compiled and run.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -58,6 +62,11 @@
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
       <artifactId>operator-archetype</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
@@ -72,6 +81,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -83,16 +97,22 @@
           <projectsDirectory>${project.basedir}/../consumer</projectsDirectory>
           <pomIncludes>
             <pomInclude>pom.xml</pomInclude>
-            <pomInclude>spring-boot/pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/consumer</cloneProjectsTo>
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <settingsFile>${project.basedir}/consumer-settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <scope>test</scope>
+          <skipInstallation>${skipTests}</skipInstallation>
+          <skipInvocation>${skipTests}</skipInvocation>
           <goals>
-            <goal>test</goal>
+            <goal>package</goal>
           </goals>
+          <!-- these JVMs end before the second JIT compiler pays off -->
+          <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</mavenOpts>
+          <properties>
+            <argLine>-XX:TieredStopAtLevel=1</argLine>
+          </properties>
           <streamLogsOnFailures>true</streamLogsOnFailures>
         </configuration>
         <executions>
@@ -107,11 +127,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Follows the tutorials, after the above has filled the repository that their reader uses. -->
+      <!-- Runs the samples and follows the tutorials, with the repository that the plugin above has filled. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>@{argLine} ${unsafe.allowed} -Dsun.net.httpserver.nodelay=true -XX:TieredStopAtLevel=1</argLine>
           <properties>
             <configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters>
           </properties>
@@ -128,4 +149,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The samples are tests, but the plugin that builds them does not know this property. -->
+    <profile>
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -10,6 +10,11 @@
   <name>etcd-operator</name>
   <description>The reference operator: etcd clusters of real etcd, from one manifest.</description>
 
+  <properties>
+    <test.jit.level>4</test.jit.level>
+    <module.name>io.operatorlib.etcd</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -69,6 +74,22 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -96,6 +117,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -146,6 +172,23 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>app</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputDirectory>${image.folder}/root/app/lib</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -160,6 +203,23 @@
                   <arguments>
                     <argument>${java.home}</argument>
                     <argument>${image.folder}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>app</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/image/app</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>${java.home}</argument>
+                    <argument>${image.folder}</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                    <classpath/>
                   </arguments>
                 </configuration>
               </execution>
@@ -232,26 +292,23 @@
                   </permission>
                 </permissions>
               </extraDirectories>
+              <containerizingMode>packaged</containerizingMode>
               <container>
                 <appRoot>/app</appRoot>
                 <user>65532:65532</user>
-                <mainClass>io.operatorlib.etcd.EtcdOperator</mainClass>
                 <environment>
                   <PATH>/opt/java/bin</PATH>
                   <!-- the operator waits more than it works; the Jobs of backups, which hash and encrypt, set it to 4 -->
                   <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
                 </environment>
-                <jvmFlags>
-                  <!-- nothing is written: the root file system is read-only -->
-                  <jvmFlag>-XX:-UsePerfData</jvmFlag>
-                  <jvmFlag>-XX:MaxRAMPercentage=50</jvmFlag>
-                  <!-- it waits more than it works: it starts sooner, and takes less CPU and memory, so -->
-                  <jvmFlag>-XX:+UseSerialGC</jvmFlag>
-                  <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
+                <workingDirectory>/app</workingDirectory>
+                <entrypoint>
+                  <arg>java</arg>
                   <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains -->
-                  <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
-                  <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
-                </jvmFlags>
+                  <arg>-XX:+IgnoreUnrecognizedVMOptions</arg>
+                  <arg>--sun-misc-unsafe-memory-access=allow</arg>
+                  <arg>@operator.args</arg>
+                </entrypoint>
               </container>
               <outputPaths>
                 <tar>${project.build.directory}/etcd-operator-image.tar</tar>

@@ -10,6 +10,10 @@
   <name>operator-lib-apiserver</name>
   <description>A Kubernetes API server inside the JVM: in process for simulations, over HTTPS for kubectl and any client.</description>
 
+  <properties>
+    <module.name>io.operatorlib.testing.apiserver</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -19,6 +23,31 @@
     <dependency>
       <groupId>dev.cel</groupId>
       <artifactId>cel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <version>${re2j.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
     </dependency>
 
     <dependency>

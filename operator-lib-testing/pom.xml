@@ -10,6 +10,10 @@
   <name>operator-lib-testing</name>
   <description>All test tools for operators: API server, simulation with fault injection, and local cluster.</description>
 
+  <properties>
+    <module.name>io.operatorlib.testing</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -74,5 +78,39 @@
       <artifactId>simpleclient</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- This module has no classes, but public repositories require a Javadoc jar. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <includes>
+                    <include>META-INF/LICENSE</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

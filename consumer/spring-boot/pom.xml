@@ -2,14 +2,12 @@
 <!-- A Spring Boot 4 application outside of the reactor, with an operator among its beans. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <groupId>com.example</groupId>
-  <artifactId>pages</artifactId>
-  <version>1</version>
-
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-  </properties>
+  <parent>
+    <groupId>com.example</groupId>
+    <artifactId>samples</artifactId>
+    <version>1</version>
+  </parent>
+  <artifactId>spring-boot</artifactId>
 
   <dependencyManagement>
     <dependencies>
@@ -35,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
-      <artifactId>operator-lib-apiserver</artifactId>
+      <artifactId>operator-lib-spring-boot-test</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>
@@ -49,22 +47,17 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>@compiler-plugin.version@</version>
-        <configuration>
-          <parameters>true</parameters>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>@surefire.version@</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>@resources-plugin.version@</version>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <version>@spring-boot-4.version@</version>
+        <executions>
+          <execution>
+            <id>jar</id>
+            <goals>
+              <goal>repackage</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

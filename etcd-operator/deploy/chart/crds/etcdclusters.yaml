@@ -827,6 +827,58 @@ spec:
                 type: string
                 description: "Name of the Secret with the user with which the operator asks etcd, in the keys username and password. The user needs the role root. Default: none, for a cluster without authentication."
                 maxLength: 253
+              upgradeBackup:
+                type: string
+                description: "Name of an EtcdBackup of this cluster. A change of version begins only after a new snapshot has been stored with its settings and verified. Default: no snapshot is taken."
+                maxLength: 253
+              authentication:
+                type: object
+                properties:
+                  enabled:
+                    type: boolean
+                    description: "Whether etcd refuses clients without a user. With false, the users are created and not needed yet, so that applications can be changed first."
+                  users:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          description: "Name of the user in etcd."
+                          maxLength: 63
+                          pattern: "^[A-Za-z0-9][-A-Za-z0-9_.@]*$"
+                        secret:
+                          type: string
+                          description: "Name of the Secret with its password, in the key password. Default: none, for clients that have the name of the user as the common name of their certificate."
+                          maxLength: 253
+                        permissions:
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              prefix:
+                                type: string
+                                description: "The beginning of the keys, for example /shop/. An empty text stands for all keys."
+                                maxLength: 1024
+                              access:
+                                type: string
+                                enum:
+                                - Read
+                                - Write
+                                - ReadWrite
+                                description: "What the user may do with these keys. Read includes watches, and Write includes deletions."
+                            required:
+                            - prefix
+                            - access
+                          description: "The keys that it may use. Default: none."
+                          maxItems: 32
+                      required:
+                      - name
+                    description: "The users of applications. A user that is removed here is deleted in etcd. Default: none."
+                    maxItems: 64
+                required:
+                - enabled
+                description: "The users of etcd and their rights. Needs userSecret with the user root, and etcd 3.5 or later. Default: the operator changes no user, and turns authentication neither on nor off."
             required:
             - version
             x-kubernetes-validations:

@@ -45,6 +45,14 @@ spec:
     clients: Required
     secrets: {server: db-members, peer: db-peers, client: db-operator, layout: CertManager}
   userSecret: etcd-root
+  upgradeBackup: nightly
+  authentication:
+    enabled: true
+    users:
+      - name: shop
+        secret: shop-etcd
+        permissions:
+          - {prefix: /shop/, access: ReadWrite}
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdCluster

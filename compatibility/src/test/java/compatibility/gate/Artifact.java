@@ -10,6 +10,8 @@ import org.objectweb.asm.tree.ClassNode;
 enum Artifact {
     OPERATOR_LIB("operator-lib", "io.operatorlib"),
     OPERATOR_LIB_TESTING("operator-lib-testing", "io.operatorlib.testing"),
+    OPERATOR_LIB_SPRING("operator-lib-spring", "io.operatorlib.spring"),
+    CRASH_TEST("crash-test", "io.operatorlib.crashtest"),
     ETCD_OPERATOR("etcd-operator", "io.operatorlib.etcd"),
     POSTGRES_OPERATOR_SKETCH("postgres-operator-sketch", "io.operatorlib.postgres");
 

@@ -3,12 +3,15 @@ package compatibility.gate;
 import com.google.common.base.CaseFormat;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -73,6 +76,7 @@ final class ExternalNames {
         ExternalNames names = new ExternalNames(classes, library);
         classes.forEach(names::addTexts);
         classes.forEach(names::addGiven);
+        classes.forEach(names::addOptions);
         classes.stream().filter(type -> type.name.endsWith("Reason")).forEach(names::addReasons);
         return names.lines;
     }
@@ -98,6 +102,18 @@ final class ExternalNames {
                 }
             }
         }
+    }
+
+    /** The options that picocli parses. The values of an annotation are its attributes' names and values in turn. */
+    private void addOptions(ClassNode type) {
+        Stream.concat(
+                        type.fields.stream().map(field -> field.visibleAnnotations),
+                        type.methods.stream().map(method -> method.visibleAnnotations))
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .filter(annotation -> annotation.desc.equals("Lpicocli/CommandLine$Option;"))
+                .flatMap(option -> ((List<?>) option.values.get(option.values.indexOf("names") + 1)).stream())
+                .forEach(name -> lines.add("argument " + name));
     }
 
     private static boolean isEnum(ClassNode type) {

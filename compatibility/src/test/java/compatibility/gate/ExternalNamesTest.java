@@ -33,7 +33,7 @@ class ExternalNamesTest {
         SortedSet<String> names = Stream.concat(
                         ExternalNames.of(artifact.compiled(), Artifact.OPERATOR_LIB.compiled()).stream(),
                         metrics.stream().filter(metric -> artifact == owner(metric)))
-                .filter(name -> artifact != Artifact.OPERATOR_LIB_TESTING || isOfProgram(name))
+                .filter(name -> !isTestTool(artifact) || isOfProgram(name))
                 .collect(toCollection(TreeSet::new));
         artifact.recorded(".names").check(names, names, Map.of());
     }
@@ -42,9 +42,13 @@ class ExternalNamesTest {
         return metric.startsWith("metric etcd_") ? Artifact.ETCD_OPERATOR : Artifact.OPERATOR_LIB;
     }
 
+    private static boolean isTestTool(Artifact artifact) {
+        return artifact == Artifact.OPERATOR_LIB_TESTING || artifact == Artifact.CRASH_TEST;
+    }
+
     /** The rest of what the test tools name is Kubernetes' own. */
     private static boolean isOfProgram(String name) {
-        return name.startsWith("argument --") || name.startsWith("environment variable");
+        return name.startsWith("argument -") || name.startsWith("environment variable");
     }
 
     /** A program with one name of each sort. */

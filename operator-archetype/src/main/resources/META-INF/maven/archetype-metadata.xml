@@ -28,6 +28,7 @@
     <fileSet filtered="true">
       <directory></directory>
       <includes>
+        <include>Dockerfile</include>
         <include>deploy.yaml</include>
         <include>example.yaml</include>
         <include>README.md</include>

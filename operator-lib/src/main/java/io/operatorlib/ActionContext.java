@@ -26,4 +26,15 @@ public interface ActionContext {
         Duration remaining = remainingTime();
         return remaining.compareTo(atMost) < 0 ? remaining : atMost;
     }
+
+    /**
+     * A Kubernetes client that can write until the action ends. Declare its permissions with
+     * {@link ControllerOptions#actionsMay}.
+     *
+     * @throws UnsupportedOperationException if a test has made this context and does not override the method
+     */
+    default ActionClient client() {
+        throw new UnsupportedOperationException(
+                "this context has no client: override client(), or run the operator in a simulated cluster");
+    }
 }

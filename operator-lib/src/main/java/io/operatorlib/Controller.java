@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.engine.write.RunningAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -285,8 +286,7 @@ public record Controller<S, T>(
     @SuppressWarnings("deprecation") // the record keeps the former type of handlers
     public <A extends ExternalAction> Controller<S, T> handles(
             Class<A> type, Duration deadline, ActionHandler<A, S, T> handler) {
-        return handling(new Performance<>(
-                type, deadline, (action, seen, permission) -> handler.handle(action, seen, permission::ask)));
+        return handling(new Performance<>(type, deadline, RunningAction.performer(handler)));
     }
 
     private Controller<S, T> handling(Performance<?, S, T> more) {

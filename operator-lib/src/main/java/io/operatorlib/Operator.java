@@ -1,32 +1,22 @@
 package io.operatorlib;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
-import io.operatorlib.internal.ServedOperator;
-import io.operatorlib.internal.access.RbacManifests;
-import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.engine.CrdRegistration;
-import io.operatorlib.internal.engine.ElectedEngine;
-import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.dryrun.DryRun;
-import io.operatorlib.internal.leader.PodEnvironment;
-import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.internal.engine.observe.SelectedNamespaces;
 import io.operatorlib.leader.LeaderElection;
-import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Tracing;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An operator: controllers and CRDs under one name. An immutable value: each method returns a new operator. The name is
@@ -45,50 +35,29 @@ public final class Operator {
     /** The default port of {@code /healthz}, {@code /readyz} and {@code /metrics}. */
     public static final int HTTP_PORT = 8080;
 
-    private static final int NO_HTTP = -1;
-
     /** How long the argument {@code dry-run} waits for caches and external state: a person waits for its output. */
     private static final Duration DRY_RUN_LIMIT = Duration.ofMinutes(1);
 
-    // none of these fields changes after with(...) has returned
-    private final String name;
-    private List<Crd> crds = List.of();
-    private CrdPolicy policy = CrdPolicy.APPLY;
-    private List<Controller<?, ?>> controllers = List.of();
-    private List<String> namespaces = List.of();
-    private int port = HTTP_PORT;
-    private @Nullable LeaderElection election;
-    private Tracing tracing = Tracing.NONE;
-    private Optional<ConversionServer> conversion = Optional.empty();
-    private List<MeterBinder> metrics = List.of();
+    private final OperatorParts parts;
 
-    private Operator(String name) {
-        this.name = name;
+    private Operator(OperatorParts parts) {
+        this.parts = parts;
     }
 
-    private Operator with(Consumer<Operator> change) {
-        var copy = new Operator(name);
-        copy.crds = crds;
-        copy.policy = policy;
-        copy.controllers = controllers;
-        copy.namespaces = namespaces;
-        copy.port = port;
-        copy.election = election;
-        copy.tracing = tracing;
-        copy.conversion = conversion;
-        copy.metrics = metrics;
+    private Operator with(Consumer<OperatorParts> change) {
+        OperatorParts copy = parts.copy();
         change.accept(copy);
-        return copy;
+        return new Operator(copy);
     }
 
     /** An operator with this name, to which you add CRDs and controllers. */
     public static Operator named(String name) {
-        return new Operator(name);
+        return new Operator(new OperatorParts(name));
     }
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */
     public Operator crd(Crd crd) {
-        return with(copy -> copy.crds = plus(crds, crd));
+        return with(copy -> copy.crds = plus(copy.crds, crd));
     }
 
     /** Sets what to do about the CRDs at startup; the default is {@link CrdPolicy#APPLY}. */
@@ -106,7 +75,12 @@ public final class Operator {
             throw new IllegalArgumentException(
                     "the controller of " + controller.kind() + " has no reconciler: add .reconcile(...)");
         }
-        return with(copy -> copy.controllers = plus(controllers, controller));
+        return with(copy -> copy.controllers = plus(copy.controllers, controller));
+    }
+
+    /** Adds the options of the controllers of one kind: retry delays, event sources, and permissions of actions. */
+    public Operator options(ControllerOptions options) {
+        return with(copy -> copy.options = plus(copy.options, options));
     }
 
     private static <E> List<E> plus(List<E> list, E more) {
@@ -119,6 +93,16 @@ public final class Operator {
     }
 
     /**
+     * Reconciles only the resources in namespaces that have this label, and those of earlier calls. Namespaces can get and
+     * lose the label while the operator runs. The caches and the permissions still cover all {@link #namespaces}.
+     *
+     * @throws IllegalArgumentException if the key or the value cannot be that of a label
+     */
+    public Operator namespacesWithLabel(String key, String value) {
+        return with(copy -> copy.namespaceLabels = SelectedNamespaces.plus(copy.namespaceLabels, key, value));
+    }
+
+    /**
      * Sets the port of {@code /healthz}, {@code /readyz} and {@code /metrics} when the operator is {@link #run} or
      * {@link #serve served}; the default is {@link #HTTP_PORT}, and zero stands for any free port.
      */
@@ -128,12 +112,12 @@ public final class Operator {
 
     /** Serves no probes and metrics by HTTP, for a program that does it itself. */
     public Operator withoutHttpServer() {
-        return httpPort(NO_HTTP);
+        return httpPort(OperatorParts.NO_HTTP);
     }
 
     /** Adds metrics of your own to the operator's registry, when it starts. */
     public Operator metrics(MeterBinder binder) {
-        return with(copy -> copy.metrics = plus(metrics, binder));
+        return with(copy -> copy.metrics = plus(copy.metrics, binder));
     }
 
     /**
@@ -157,7 +141,23 @@ public final class Operator {
      * ready only after the API server has had an object converted by it.
      */
     public Operator conversionWebhook(ConversionServer by) {
-        return with(copy -> copy.conversion = Optional.of(by));
+        return webhookServer(by);
+    }
+
+    /**
+     * Sets the address and the certificates of the one server that admission webhooks and conversions share. The same as
+     * {@link #conversionWebhook}; the server need not convert anything.
+     */
+    public Operator webhookServer(ConversionServer server) {
+        return with(copy -> copy.conversion = Optional.of(server));
+    }
+
+    /**
+     * Adds an admission webhook, which each replica registers and serves on the {@link #webhookServer} when the operator is
+     * {@link #run} or {@link #serve served}.
+     */
+    public Operator admission(AdmissionWebhook<?> webhook) {
+        return with(copy -> copy.admission = plus(copy.admission, webhook));
     }
 
     /**
@@ -192,7 +192,7 @@ public final class Operator {
 
     /** The operator's name, which is also the field manager of all that it applies. */
     public String name() {
-        return name;
+        return parts.name;
     }
 
     /**
@@ -201,10 +201,7 @@ public final class Operator {
      * do, from which you remove what they never do.
      */
     public String rbacManifests() {
-        LeaderElection by = election;
-        RequiredPermissions needed = by == null ? permissions() : permissions().electing(by.name());
-        conversion.ifPresent(needed::converting);
-        return new RbacManifests(needed, name, namespaces).yaml();
+        return parts.rbacManifests();
     }
 
     /**
@@ -232,46 +229,24 @@ public final class Operator {
      * conversion webhook without a namespace is taken to be in {@code POD_NAMESPACE}.
      */
     public String crdManifests() {
-        var here = conversion.map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
-        return crds.stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
-    }
-
-    /** The CRD with its reference to the webhook, without certificates. */
-    private static Crd declared(Optional<ConversionServer> webhook, Crd crd) {
-        return webhook.map(server -> ConversionWebhookManager.declared(server, crd))
-                .orElse(crd);
-    }
-
-    private RequiredPermissions permissions() {
-        return RequiredPermissions.of(crds, policy, controllers);
+        return parts.crdManifests();
     }
 
     /**
      * Starts the operator in threads of its own with everything that it has when it is {@link #run}, and returns at once:
-     * the server for probes and metrics, the conversion webhook, and the check of its permissions. For a program with its
+     * the server for probes and metrics, the webhooks, the event sources, and the check of its permissions.
+     * For a program with its
      * own {@code main}, which also calls {@link RunningOperator#stop}.
      *
      * <p>The threads do not keep the process alive, unless the environment has {@link Schedulers#system(ThreadFactory)
      * a scheduler} that makes other ones.
      *
      * @throws UncheckedIOException if it cannot listen on its port
-     * @throws IllegalStateException if the conversion webhook is behind a Service and this process does not run in a pod
+     * @throws IllegalStateException if the webhook server is behind a Service and this process does not run in a pod, or
+     *     if admission webhooks have no server
      */
     public RunningOperator serve(OperatorEnvironment environment) {
-        LeaderElection by = election;
-        Operator here = by == null ? this : leaderElection(PodEnvironment.fill(by));
-        String pod = System.getenv().getOrDefault("POD_IP", "");
-        int open = Math.max(port, 0);
-        return ServedOperator.start(
-                here::start,
-                new ServedOperator.Settings(
-                        pod.isEmpty() ? new InetSocketAddress(open) : new InetSocketAddress(pod, open),
-                        port != NO_HTTP,
-                        permissions(),
-                        namespaces,
-                        conversion.map(PodEnvironment::fill),
-                        crds),
-                environment);
+        return parts.serve(environment);
     }
 
     /**
@@ -279,8 +254,7 @@ public final class Operator {
      * the engine. A leader election without a namespace has its Lease in {@code default}.
      */
     public RunningOperator start(OperatorEnvironment environment) {
-        // this method runs no webhook server, but the CRDs must still refer to one
-        return start(environment, crd -> declared(conversion, crd));
+        return parts.start(environment);
     }
 
     /**
@@ -293,19 +267,6 @@ public final class Operator {
         return start(ports.environment());
     }
 
-    private RunningOperator start(OperatorEnvironment environment, CrdRegistration.Preparation preparation) {
-        LeaderElection by = election;
-        metrics.forEach(binder -> binder.bindTo(environment.meterRegistry()));
-        return by == null
-                ? engine(environment, preparation).start().lead(Leadership.uncontested())
-                : new ElectedEngine(by, () -> engine(environment, preparation), environment);
-    }
-
-    private Engine engine(OperatorEnvironment environment, CrdRegistration.Preparation preparation) {
-        return new Engine(
-                name, controllers, namespaces, new CrdRegistration(crds, name, policy, preparation), environment);
-    }
-
     /**
      * Reports what this operator would do now if it were started, and changes nothing: a diff of each object that it
      * would write, as the API server would store it, and the external actions that it would run. The CRDs must be
@@ -314,7 +275,7 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(name, controllers, namespaces, environment).run(atMost);
+        return new DryRun(name(), parts.controllers, parts.engineSettings(), environment).run(atMost);
     }
 
     /**
@@ -345,12 +306,12 @@ public final class Operator {
      */
     public void run(String... arguments) {
         switch (String.join(" ", arguments)) {
-            case "" -> OperatorProcess.run(name, tracing, this::serve);
+            case "" -> OperatorProcess.run(name(), parts.tracing, this::serve);
             case "crds", "definitions" -> OperatorProcess.print(crdManifests());
             case "rbac", "roles" -> OperatorProcess.print(rbacManifests());
             case "dry-run" -> OperatorProcess.print(dryRun());
             default ->
-                throw new IllegalArgumentException(name + " does not know " + List.of(arguments)
+                throw new IllegalArgumentException(name() + " does not know " + List.of(arguments)
                         + ": it works without an argument, and prints with one of crds, rbac, dry-run");
         }
     }

@@ -29,6 +29,17 @@ public interface RunningOperator {
         return Optional.empty();
     }
 
+    /**
+     * Reports an event from outside Kubernetes: polls the external state of a resource again, and then reconciles it. Never
+     * blocks. Events for one resource are merged while they wait; those for an unknown resource are dropped.
+     *
+     * @return false if this replica does not reconcile now, for example because another one leads; the event is dropped
+     * @throws IllegalArgumentException if no controller reconciles the kind
+     */
+    default boolean trigger(Kind<?, ?> kind, ResourceKey key) {
+        return false;
+    }
+
     /** What keeps it from being healthy or ready, for people; one line each. */
     default List<String> problems() {
         return List.of();

@@ -27,8 +27,9 @@ final class OperatorProcess implements AutoCloseable {
 
     private static final String FABRIC8 = "/fabric8/|javaoperatorsdk|/vertx/|/netty/";
 
+    private static final Pattern UNUSED_BY_OURS =
+            Pattern.compile(FABRIC8 + "|client-java-extended|client-java-proto|client-java-api-fluent");
     private static final Map<Class<?>, Pattern> FOREIGN = Map.of(
-            Ours.class, Pattern.compile(FABRIC8 + "|client-java-extended|client-java-proto|client-java-api-fluent"),
             Extended.class, Pattern.compile(FABRIC8 + "|/operator-lib/"),
             Josdk.class, Pattern.compile("/client-java|/operator-lib/|micrometer|prometheus"));
 
@@ -51,7 +52,7 @@ final class OperatorProcess implements AutoCloseable {
      * only their classes can be archived.
      */
     private static String classPath(Class<?> program) {
-        Pattern foreign = FOREIGN.getOrDefault(program, Pattern.compile("^$"));
+        Pattern foreign = FOREIGN.getOrDefault(program, UNUSED_BY_OURS);
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry ->
                         !TOOLS.matcher(entry).find() && !foreign.matcher(entry).find())
@@ -86,13 +87,17 @@ final class OperatorProcess implements AutoCloseable {
     }
 
     long residentMegabytes() throws IOException {
-        return megabytes("VmRSS:");
+        return status("VmRSS:") / 1024;
     }
 
-    private long megabytes(String name) throws IOException {
+    long threads() throws IOException {
+        return status("Threads:");
+    }
+
+    private long status(String name) throws IOException {
         try (var lines = Files.lines(Path.of("/proc", String.valueOf(process.pid()), "status"))) {
             return lines.filter(line -> line.startsWith(name))
-                    .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
+                    .map(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .findFirst()
                     .orElse(0L);
         }

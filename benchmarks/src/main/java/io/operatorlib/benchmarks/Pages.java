@@ -100,7 +100,12 @@ final class Pages implements AutoCloseable {
         }
     }
 
-    private void change(int i, String text) {
+    /** Saves the cost of caching large children. {@link #changeOne} no longer works afterwards. */
+    void stopWatchingChildren() {
+        maps.stop();
+    }
+
+    void change(int i, String text) {
         client.mergePatch(
                 PAGES,
                 new ResourceKey("default", name(i)),

@@ -28,10 +28,6 @@ public final class SideBySide {
     /** So many show an operator all that it does for one. */
     private static final int SHOWN = 50;
 
-    /** Alike for all: the collector with the smallest footprint, and a heap that all of them fit in. */
-    private static final List<String> OPTIONS =
-            List.of(System.getProperty("options", "-XX:+UseSerialGC -Xmx512m").split(" "));
-
     private static final Map<String, Class<?>> LIBRARIES = new LinkedHashMap<>();
 
     static {
@@ -136,10 +132,10 @@ public final class SideBySide {
     /** The options, and an archive of the classes that the operator loads where it works for the API server's double. */
     private static List<String> options(String library, Path folder) throws IOException, InterruptedException {
         if (!Boolean.getBoolean("archive")) {
-            return OPTIONS;
+            return Work.OPTIONS;
         }
         Path archive = folder.resolve("classes.jsa");
-        var making = new ArrayList<>(OPTIONS);
+        var making = new ArrayList<>(Work.OPTIONS);
         making.add("-XX:ArchiveClassesAtExit=" + archive);
         try (var server = new Server.InProcess();
                 var pages = new Pages(server.api(), SHOWN);
@@ -155,7 +151,7 @@ public final class SideBySide {
             }
             operator.end();
         }
-        var options = new ArrayList<>(OPTIONS);
+        var options = new ArrayList<>(Work.OPTIONS);
         options.add("-XX:SharedArchiveFile=" + archive);
         return options;
     }

@@ -1,5 +1,7 @@
 package io.operatorlib.benchmarks;
 
+import java.util.List;
+
 /** What all three are given alike. */
 final class Work {
     static final int WORKERS = 8;
@@ -12,6 +14,10 @@ final class Work {
 
     static final String REASON = "Reconciled";
     static final String MESSAGE = "the last plan was carried out";
+
+    /** Alike for all: the collector with the smallest footprint, and a heap that all of them fit in. */
+    static final List<String> OPTIONS =
+            List.of(System.getProperty("options", "-XX:+UseSerialGC -Xmx512m").split(" "));
 
     private Work() {}
 }

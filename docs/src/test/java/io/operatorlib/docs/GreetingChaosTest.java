@@ -30,6 +30,22 @@ class GreetingChaosTest {
     }
     // endregion
 
+    @ChaosTest(seeds = 3)
+    void onlyTheLastEditCounts(Chaos chaos) {
+        var scenario = ChaosScenario.of(
+                        "edits", ports -> GreetingOperator.operator().start(ports.environment()))
+                .given("""
+                        {"apiVersion": "demo.operatorlib.io/v1", "kind": "Greeting",
+                         "metadata": {"name": "hello", "namespace": "default"}, "spec": {"text": "one"}}""")
+                .patch("two", HELLO, "{\"spec\": {\"text\": \"two\"}}")
+                .patch("three", HELLO, "{\"spec\": {\"text\": \"three\"}}");
+        // region edits
+        chaos.freshStarts(scenario);
+        chaos.overtakingEdits(scenario);
+        chaos.withFreshStarts().withOvertakingEdits().play(scenario);
+        // endregion
+    }
+
     // region replicas
     @ChaosTest
     void onlyTheLeaderWrites(Chaos chaos) {

@@ -25,6 +25,7 @@ class ManualTest {
     private static final Pattern JIB = Pattern.compile("<jib.version>([^<]+)<");
 
     private static final List<String> PAGES = List.of(
+            "crds-and-versions/schema-annotations.md",
             "getting-started/installation.md",
             "operations/deploy.md",
             "operations/security.md",
@@ -50,19 +51,19 @@ class ManualTest {
     void gradleGetsTheDependenciesThatMavenGets() throws IOException {
         Set<String> maven = new TreeSet<>();
         var dependency = Pattern.compile("<groupId>([^<]+)</groupId>\\s*<artifactId>([^<]+)</artifactId>");
-        String pom = Files.readString(ROOT.resolve("consumer/pom.xml"));
+        String pom = Files.readString(ROOT.resolve("consumer/plain/pom.xml"));
         for (MatchResult found : matches(dependency, pom.substring(0, pom.indexOf("<build>")))) {
             maven.add(found.group(1) + ":" + found.group(2));
         }
-        maven.remove("com.example:greeting-operator");
+        maven.remove("com.example:samples");
         Set<String> gradle = new TreeSet<>();
-        String build = Files.readString(ROOT.resolve("consumer/build.gradle.kts"));
+        String build = Files.readString(ROOT.resolve("consumer/plain/build.gradle.kts"));
         for (MatchResult found : matches(Pattern.compile("\"([\\w.-]+:[\\w.-]+)(:[^\"]+)?\""), build)) {
             gradle.add(found.group(1));
         }
         gradle.remove("org.junit.platform:junit-platform-launcher"); // Maven's Surefire brings it by itself
         assertThat(gradle).isEqualTo(maven);
-        assertThat(build).contains("operator-lib-bom:" + first(VERSION, "pom.xml") + "\"");
+        assertThat(build).contains("operator-lib-bom:" + first(VERSION, "bom/pom.xml") + "\"");
     }
 
     private static List<List<String>> sources() throws IOException {
@@ -81,7 +82,7 @@ class ManualTest {
 
     /** A template as it is for the project of the manual's example. */
     private static String generated(String template) throws IOException {
-        return template.replace("@project.version@", first(VERSION, "pom.xml"))
+        return template.replace("@project.version@", first(VERSION, "bom/pom.xml"))
                 .replace("@jib.version@", first(JIB, "pom.xml"))
                 .replace("${package}.${kind}Operator", "com.example.site.SiteOperator")
                 .replace("${artifactId}", "site-operator")

@@ -49,7 +49,9 @@ class NamesInPagesTest {
             "from-file",
             "grace-period",
             "namespace",
+            "network",
             "patch",
+            "rm",
             "server-side",
             "set",
             "show-managed-fields",
@@ -192,7 +194,7 @@ class NamesInPagesTest {
 
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
-        String pom = Files.readString(ROOT.resolve("pom.xml"));
+        String pom = Files.readString(ROOT.resolve("bom/pom.xml")) + Files.readString(ROOT.resolve("pom.xml"));
         var project = Pattern.compile("<version>(.*?)</version>").matcher(pom);
         assertThat(project.find()).isTrue();
         var ours = Pattern.compile("io.operatorlib</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>(.*?)<"

@@ -121,6 +121,9 @@ class PagesTest {
         assertThat(block.find()).isTrue();
         assertThat(block.group(1)).contains("public static void main");
         assertThat(block.group(1).lines()).hasSizeLessThan(LINES_OF_A_WHOLE_OPERATOR);
+        assertThat(ROOT.resolve("operator-lib/src/main/javadoc/overview.html"))
+                .content()
+                .contains(block.group(1));
     }
 
     private static List<Path> files(String ending) throws IOException {

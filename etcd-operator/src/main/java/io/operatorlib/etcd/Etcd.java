@@ -31,6 +31,11 @@ public interface Etcd {
         return this;
     }
 
+    /** The same client, which logs in as this user, and as that of its credentials only if etcd refuses this one. */
+    default Etcd preferring(String user, String password) {
+        return this;
+    }
+
     /**
      * Reads the member list and the health of each member. The list comes from a quorum read, so it is not older than this call.
      * Each member that has an endpoint is asked for its status, with a deadline of its own. An endpoint at which another
@@ -131,5 +136,10 @@ public interface Etcd {
     /** Cancels a downgrade that was enabled and not finished. */
     default void cancelDowngrade(Endpoint ask, Duration atMost) {
         throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not change versions");
+    }
+
+    /** The users and roles of the cluster of a voting member, which runs etcd 3.5 or later. */
+    default EtcdAuth auth(Endpoint ask) {
+        throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not manage users");
     }
 }

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd;
 
+import static io.operatorlib.etcd.internal.client.EtcdErrors.call;
+
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
@@ -15,15 +17,16 @@ import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.operatorlib.etcd.internal.client.Alarms;
+import io.operatorlib.etcd.internal.client.Answer;
+import io.operatorlib.etcd.internal.client.AuthClient;
 import io.operatorlib.etcd.internal.client.EtcdChannels;
 import io.operatorlib.etcd.internal.client.EtcdErrors;
 import io.operatorlib.etcd.internal.client.EtcdVersions;
+import io.operatorlib.etcd.internal.client.Logins;
 import io.operatorlib.etcd.internal.client.Target;
 import io.operatorlib.etcd.internal.client.UpgradePreparation;
 import java.time.Duration;
@@ -31,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -59,52 +61,29 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
     private static final int LINEARIZABLE_FIELD = 1;
 
     private final EtcdChannels channels;
-    private final Credentials credentials;
+    private final Logins logins;
 
     public JetcdEtcd() {
-        this(new EtcdChannels(), Credentials.NONE);
+        this(new EtcdChannels(), Logins.of(Credentials.NONE));
     }
 
-    private JetcdEtcd(EtcdChannels channels, Credentials credentials) {
+    private JetcdEtcd(EtcdChannels channels, Logins logins) {
         this.channels = channels;
-        this.credentials = credentials;
+        this.logins = logins;
     }
 
     @Override
     public Etcd with(Credentials other) {
-        return other.equals(credentials) ? this : new JetcdEtcd(channels, other);
+        return new JetcdEtcd(channels, Logins.of(other));
+    }
+
+    @Override
+    public Etcd preferring(String user, String password) {
+        return new JetcdEtcd(channels, logins.preferring(user, password));
     }
 
     private Target target(Endpoint endpoint) {
-        return new Target(endpoint, credentials);
-    }
-
-    /** The answers of one endpoint; null if it did not answer. */
-    private record Answer(
-            @Nullable RangeResponse read, @Nullable StatusResponse status, String why, List<Status> errors) {
-
-        static Answer none(String why) {
-            return new Answer(null, null, why, List.of());
-        }
-
-        /** Tells whether all requests were lost. */
-        boolean lost() {
-            return !errors.isEmpty()
-                    && read == null
-                    && status == null
-                    && errors.stream().allMatch(error -> error.getCode() == Status.Code.DEADLINE_EXCEEDED);
-        }
-
-        boolean needsUser() {
-            return errors.stream().anyMatch(error -> EtcdErrors.reason(error) == EtcdException.Reason.AUTHENTICATION);
-        }
-
-        Optional<ResponseHeader> header() {
-            if (read != null) {
-                return Optional.of(read.getHeader());
-            }
-            return status == null ? Optional.empty() : Optional.of(status.getHeader());
-        }
+        return new Target(endpoint, logins);
     }
 
     private record Question(
@@ -112,7 +91,9 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
 
     @Override
     public Membership observe(long clusterId, List<Endpoint> endpoints) {
-        var answers = ask(clusterId, endpoints);
+        var first = ask(clusterId, endpoints);
+        // a token that has ended was forgotten with the refusal
+        var answers = first.values().stream().anyMatch(Answer::needsUser) ? ask(clusterId, endpoints) : first;
         var able = endpoints.stream()
                 .filter(endpoint -> answered(answers, endpoint).read() != null)
                 .toList();
@@ -375,12 +356,9 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
         return ClusterGrpc.newBlockingStub(channels.of(target(ask))).withDeadlineAfter(atMost);
     }
 
-    private static <R> R call(Supplier<R> request) {
-        try {
-            return request.get();
-        } catch (StatusRuntimeException e) {
-            throw new EtcdException(EtcdErrors.reason(e.getStatus()), EtcdErrors.message(e.getStatus()), e);
-        }
+    @Override
+    public EtcdAuth auth(Endpoint ask) {
+        return new AuthClient(channels.of(target(ask)), READ_DEADLINE);
     }
 
     /** The number of cached connections. */

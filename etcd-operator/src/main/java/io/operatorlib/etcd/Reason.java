@@ -65,7 +65,9 @@ public enum Reason {
     /** A step is being carried out. */
     CHANGING("Changing"),
     /** All members answer, and the cluster has its desired size. */
-    ALL_SERVING("AllServing");
+    ALL_SERVING("AllServing"),
+    /** A change of the version waits for a verified snapshot. */
+    SNAPSHOT_PENDING("SnapshotPending");
 
     private final String code;
 

@@ -3,14 +3,19 @@ package io.operatorlib.etcd;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.internal.backup.OperatorImage;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.testing.apiserver.Webhooks;
+import java.util.List;
 
 /** The operator with all versions of its custom resources; the API server calls the conversion within this JVM. */
 public final class AllVersions {
     private static final ConversionWebhook HERE = ConversionWebhook.url("https://webhook.invalid/convert");
+
+    private static final List<Crd> CRDS =
+            CustomResources.ALL.stream().map(crd -> crd.convertedBy(HERE)).toList();
 
     private AllVersions() {}
 
@@ -20,8 +25,8 @@ public final class AllVersions {
                 .controller(Controllers.clusters(etcd, image))
                 .controller(Controllers.backups(image))
                 .controller(Controllers.restores(image));
-        for (var crd : CustomResources.ALL) {
-            operator = operator.crd(crd.convertedBy(HERE));
+        for (var crd : CRDS) {
+            operator = operator.crd(crd);
         }
         return operator;
     }

@@ -26,6 +26,7 @@ import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import io.operatorlib.etcd.internal.users.Users;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ final class EtcdArchitectureTest {
             "internal.pods",
             "internal.membership",
             "internal.certificates",
+            "internal.users",
             "internal.rollout",
             "internal.conversion",
             "legacy",
@@ -192,10 +194,14 @@ final class EtcdArchitectureTest {
                         MembershipActionHandler.class,
                         RestoredMember.class,
                         Survivors.class,
+                        Users.class,
                         JetcdEtcd.class)))
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
-                        "call etcd", call -> call.getTargetOwner().isEquivalentTo(Etcd.class)))
+                        "call etcd",
+                        call -> call.getTargetOwner().isEquivalentTo(Etcd.class)
+                                // those that return a client only configure it
+                                && !call.getTarget().getRawReturnType().isEquivalentTo(Etcd.class)))
                 .check(CLASSES);
     }
 

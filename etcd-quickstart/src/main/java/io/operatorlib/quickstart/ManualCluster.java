@@ -99,9 +99,22 @@ final class ManualCluster implements AutoCloseable {
         return MemberIds.member(member.peerUrl(), TOKEN);
     }
 
-    private void restart(int number) throws IOException, InterruptedException {
+    static long idOf(int number) {
+        return MemberIds.member(peer(number), TOKEN);
+    }
+
+    static String host(int number) {
+        return NETWORK + number;
+    }
+
+    /** Stops a member, and starts it with options that replace or add to the usual ones. */
+    void restartWith(int number, List<String> options) throws IOException {
         end(number, Loss.STOPPED);
-        start(number, "m" + number + "=" + peer(number), "existing");
+        start(number, "m" + number + "=" + peer(number), "existing", options.toArray(String[]::new));
+    }
+
+    private void restart(int number) throws IOException, InterruptedException {
+        restartWith(number, List.of());
         awaitReads(List.of(client(number)));
     }
 
@@ -184,20 +197,22 @@ final class ManualCluster implements AutoCloseable {
         Folders.delete(folder);
     }
 
-    private void start(int number, String initialCluster, String state) throws IOException {
+    private void start(int number, String initialCluster, String state, String... options) throws IOException {
         String name = "m" + number;
         Files.createDirectories(folder);
-        var process = new ProcessBuilder(
-                        etcd.toString(),
-                        "--name=" + name,
-                        "--data-dir=" + folder.resolve(name),
-                        "--listen-client-urls=" + client(number),
-                        "--advertise-client-urls=" + client(number),
-                        "--listen-peer-urls=" + peer(number),
-                        "--initial-advertise-peer-urls=" + peer(number),
-                        "--initial-cluster=" + initialCluster,
-                        "--initial-cluster-token=" + TOKEN,
-                        "--initial-cluster-state=" + state)
+        var command = new ArrayList<>(List.of(
+                etcd.toString(),
+                "--name=" + name,
+                "--data-dir=" + folder.resolve(name),
+                "--listen-client-urls=" + client(number),
+                "--advertise-client-urls=" + client(number),
+                "--listen-peer-urls=" + peer(number),
+                "--initial-advertise-peer-urls=" + peer(number),
+                "--initial-cluster=" + initialCluster,
+                "--initial-cluster-token=" + TOKEN,
+                "--initial-cluster-state=" + state));
+        command.addAll(List.of(options));
+        var process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(new File(folder.toFile(), name + ".log"))
                 .start();

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Measures how long the operator takes, compared with the same changes by hand, and what it costs while nothing changes. It only
  * prints the results.
  *
- * <p>{@code Measurements ETCD_FOLDER OPERATOR_FOLDER create|replace|upgrade|steady|kill [rounds] [seed]}. {@code upgrade} needs
- * several folders with consecutive minor versions of etcd, separated by colons.
+ * <p>{@code Measurements ETCD_FOLDER OPERATOR_FOLDER create|replace|upgrade|tls|steady|kill [rounds] [seed]}. {@code upgrade} needs
+ * several folders with consecutive minor versions of etcd, separated by colons; {@code tls} measures each folder.
  */
 public final class Measurements {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
@@ -36,6 +36,7 @@ public final class Measurements {
     private static final int STEADY_CLUSTERS = 10;
     private static final int ROUNDS = 9;
     private static final int UPGRADES = 5;
+    private static final int TLS_CHANGES = 3;
     private static final int KILLS = 50;
     private static final String OPERATOR = "system:serviceaccount:etcd-operator:etcd-operator";
 
@@ -72,12 +73,15 @@ public final class Measurements {
                 case "upgrade" ->
                     new UpgradeMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand"))
                             .run(rounds > 0 ? rounds : UPGRADES);
+                case "tls" ->
+                    new TlsMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand"))
+                            .run(rounds > 0 ? rounds : TLS_CHANGES);
                 case "steady" -> measurements.steady(rounds > 0 ? rounds : STEADY_CLUSTERS);
                 case "kill" ->
                     new OperatorCrashes(measurements.admin, programs.etcdVersion(), seed)
                             .run(rounds > 0 ? rounds : KILLS);
                 default ->
-                    throw new IllegalArgumentException("create, replace, upgrade, steady or kill, not " + args[2]);
+                    throw new IllegalArgumentException("create, replace, upgrade, tls, steady or kill, not " + args[2]);
             }
         } finally {
             Folders.delete(folder);

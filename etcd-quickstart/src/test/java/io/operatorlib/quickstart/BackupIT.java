@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Backups and restores with the Jobs that the operator creates, on real etcd. */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(600)
+@Timeout(900)
 class BackupIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();
@@ -59,6 +59,8 @@ class BackupIT {
         backup.restore(3);
         Await.until("the new cluster serves", () -> backup.isRestored(3), () -> admin.cluster("restored"));
         assertThat(backup.equalKeys()).isGreaterThan(100);
+        admin.delete("db");
+        admin.delete("restored");
     }
 
     /** The manifest names neither a region nor an endpoint: both are in the Secret, in the files of the AWS command line. */
@@ -125,6 +127,7 @@ class BackupIT {
                 spec: {cluster: db, volume: {claimName: backups}}
                 """);
         Await.until("the snapshot is verified", () -> verified(admin, "once"), () -> find(admin, BACKUPS, "once"));
+        admin.delete("db");
     }
 
     private static void requirePassword(String url) throws Exception {

@@ -16,11 +16,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Seeded faults on real etcd processes: {@code -Doperatorlib.episodes=200} for a longer run. */
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated("several clusters under load starve other tests")
 class EpisodesIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();

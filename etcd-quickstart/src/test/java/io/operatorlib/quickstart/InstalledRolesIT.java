@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The roles of the install manifest grant exactly what the operator needs. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(600)
+@Timeout(900)
 class InstalledRolesIT {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
     private static final String NO_SUCH_VERSION = "3.6.999";

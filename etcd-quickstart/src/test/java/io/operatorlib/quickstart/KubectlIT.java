@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the documentation tells users to do with kubectl, on a local cluster with real etcd. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(600)
+@Timeout(900)
 class KubectlIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();

@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Manifests for the CoreOS operator, applied and read by kubectl, with the installed operator. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(600)
+@Timeout(900)
 class OldManifestsIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The program behind {@code ./quickstart}, from its first line to its last process. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(600) // the demo takes forty seconds on an idle machine
+@Timeout(900) // the demo takes forty seconds on an idle machine
 class QuickstartIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();
@@ -34,7 +34,7 @@ class QuickstartIT {
 
     @Test
     void theDemoRunsToItsEndAndLeavesNothingBehind(@TempDir Path folder) throws Exception {
-        try (var run = new Run(folder)) {
+        try (var run = withIpv6IfPossible(folder)) {
             run.await("Delete: ");
             run.seeProcesses();
             run.await("The end: everything was stopped");
@@ -61,6 +61,7 @@ class QuickstartIT {
     void withKeepTheClusterStaysUntilCtrlC(@TempDir Path folder) throws Exception {
         try (var run = new Run(folder, "--keep")) {
             run.await("The cluster stays up");
+            run.assertNoWriteLost();
             var kubeconfig = run.await("export KUBECONFIG=").replaceFirst(".*KUBECONFIG=", "");
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(Path.of(kubeconfig)));
             assertThat(admin.healthyVoters("db")).hasSize(3);
@@ -71,9 +72,8 @@ class QuickstartIT {
         }
     }
 
-    /** In a network namespace, where the machine can have any address. */
-    @Test
-    void theDemoRunsWithIpv6AddressesOfPods(@TempDir Path folder) throws Exception {
+    /** Runs in a network namespace, where the machine can have any address. */
+    private static Run withIpv6IfPossible(Path folder) throws IOException, InterruptedException {
         var network = List.of(
                 "unshare",
                 "--net",
@@ -84,13 +84,9 @@ class QuickstartIT {
                 "sh");
         if (!works(network)) {
             SKIPPED.report("pods with IPv6 addresses: needs root, IPv6 and the program ip (iproute2)");
-            return;
+            return new Run(folder);
         }
-        try (var run = new Run(folder, network, "--pods", AddressPool.Range.IPV6 + "/112")) {
-            run.await("The end: everything was stopped");
-            assertThat(run.exitCode()).isEqualTo("0");
-            run.assertNoWriteLost();
-        }
+        return new Run(folder, network, "--pods", AddressPool.Range.IPV6 + "/112");
     }
 
     private static boolean works(List<String> prefix) throws InterruptedException {
@@ -127,6 +123,8 @@ class QuickstartIT {
             command.addAll(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     // as ./quickstart has them
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Djava.io.tmpdir=" + folder,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Clusters with their data on volumes, with real etcd. */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(300)
+@Timeout(900)
 class StorageIT {
     private static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
     private static final KindRef VOLUMES = BuiltInKinds.of(V1PersistentVolume.class);

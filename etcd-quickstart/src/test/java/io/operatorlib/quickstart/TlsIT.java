@@ -2,6 +2,7 @@ package io.operatorlib.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import io.etcd.jetcd.Client;
 import io.grpc.netty.GrpcSslContexts;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -9,28 +10,50 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.testing.SkippedTests;
 import io.operatorlib.tls.Certificate;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Encrypted clusters of real etcd, and an application with the certificate that the operator issues for it. */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(300)
+@Timeout(900)
 class TlsIT {
+    @RegisterExtension
+    static final SkippedTests SKIPPED = new SkippedTests();
+
+    /** cert-manager's defaults: RSA 2048 in PKCS #1, 90 days, digital signature and key encipherment, no extended usage. */
+    private static final String CERT_MANAGER = """
+            set -e
+            openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=issuer -keyout ca.key -out ca.crt
+            openssl genrsa -traditional -out tls.key 2048 || openssl genrsa -out tls.key 2048
+            openssl req -new -key tls.key -subj /CN=db -out tls.csr
+            printf '%s\\n' "subjectAltName=DNS:*.db.$1.svc,DNS:db-client.$1.svc" \\
+              keyUsage=critical,digitalSignature,keyEncipherment basicConstraints=critical,CA:FALSE > extensions
+            openssl x509 -req -in tls.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 90 -extfile extensions -out tls.crt
+            """;
+
     private static final AtomicInteger NAMESPACES = new AtomicInteger();
     private static final KindRef SECRETS = BuiltInKinds.of(V1Secret.class);
 
@@ -116,6 +139,61 @@ class TlsIT {
                 () -> admin.cluster("db"));
         assertThat(admin.members("db")).isEqualTo(members);
         admin.delete("db");
+    }
+
+    @Test
+    void aClusterWithUsersAndASecretLikeCertManagersIsBackedUpAndRestoredFromAMember(@TempDir Path folder)
+            throws Exception {
+        int made = new ProcessBuilder(
+                        "bash", "-c", CERT_MANAGER, "issue", admin.key("db").namespace())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start()
+                .waitFor();
+        if (made != 0 || !shared.canRestore()) {
+            SKIPPED.report("a Secret like cert-manager's: install openssl, and put etcdutl beside the program etcd");
+            return;
+        }
+        String key = Files.readString(folder.resolve("tls.key"));
+        assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY");
+        admin.apply(EtcdAdmin.cluster("db", 2, shared.newestEtcd())
+                + """
+                  tls: {clients: Required, secrets: {server: issued, client: issued}}
+                  userSecret: root
+                  authentication: {enabled: true}
+                ---
+                {apiVersion: v1, kind: Secret, metadata: {name: root}, stringData: {username: root, password: one}}
+                ---
+                {apiVersion: v1, kind: Secret, type: kubernetes.io/tls, metadata: {name: issued},
+                 data: {tls.crt: %s, tls.key: %s, ca.crt: %s}}
+                ---
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups},
+                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                """.formatted(
+                                base64(Files.readString(folder.resolve("tls.crt"))),
+                                base64(key),
+                                base64(Files.readString(folder.resolve("ca.crt")))));
+        Await.until("it serves", this::isAtRest, () -> admin.cluster("db"));
+        assertThat(admin.cluster("db").orElseThrow().toString()).contains("UsersRequired", "TlsRequired");
+        finish("EtcdBackup", "volume: {claimName: backups}");
+        finish("EtcdRestore", "member: " + admin.members("db").get(0).name());
+        Await.until("it serves", this::isAtRest, () -> admin.cluster("db"));
+        admin.delete("db");
+    }
+
+    private void finish(String kind, String spec) {
+        admin.apply("{apiVersion: etcd.database.coreos.com/v1, kind: " + kind
+                + ", metadata: {name: once}, spec: {cluster: db, " + spec + "}}");
+        var type = new KindRef("etcd.database.coreos.com", "v1", kind, kind.toLowerCase(Locale.ROOT) + "s", true);
+        Supplier<Optional<JsonObject>> ready =
+                () -> EtcdAdmin.readiness(admin.client().get(type, admin.key("once")));
+        Await.until(
+                kind,
+                () -> ready.get()
+                        .filter(condition -> Json.text(condition, "status").equals("True"))
+                        .isPresent(),
+                ready);
     }
 
     private static String base64(String text) {

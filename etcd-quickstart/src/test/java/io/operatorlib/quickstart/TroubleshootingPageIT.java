@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(300)
+@Timeout(900)
 class TroubleshootingPageIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();

@@ -67,8 +67,8 @@ public final class CrashPoints {
 
     private static InjectionRuns.Moments points(Sim faultFree) {
         var points = new ArrayList<InjectionPoint>();
-        List<String> effects = faultFree.effects();
-        int before = faultFree.effectsBeforeCrashPoints();
+        List<String> effects = faultFree.effects.untilEnd();
+        int before = faultFree.effects.before();
         for (int effect = before + 1; effect <= effects.size(); effect++) {
             for (var moment : CrashPoint.Moment.values()) {
                 points.add(new CrashPoint(effect, moment, points.size() % 2 == 0 ? Duration.ZERO : DELAY));

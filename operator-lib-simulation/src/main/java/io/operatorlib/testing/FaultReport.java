@@ -1,7 +1,6 @@
 package io.operatorlib.testing;
 
 import io.operatorlib.testing.internal.InjectionRuns;
-import io.operatorlib.testing.internal.ReplayCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -97,7 +96,7 @@ public sealed interface FaultReport permits HarmTable {
                 .subList(0, Math.min(InjectionRuns.DESCRIBED, failures().size()))) {
             var run = scenario() + "/" + seed() + "/" + failure.point();
             message.append("\n\n" + failure.point().description() + " (" + failure.moment() + "):\n  ")
-                    .append("replay: " + ReplayCommand.with("-D" + InjectionRuns.REPLAY + "='" + run + "'") + "\n  ")
+                    .append("replay: " + InjectionRuns.replayCommand(run) + "\n  ")
                     .append(failure.message());
         }
         throw new SimulationFailure(message.toString());

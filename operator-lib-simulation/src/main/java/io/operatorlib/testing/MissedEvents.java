@@ -58,8 +58,8 @@ public final class MissedEvents {
 
     private static InjectionRuns.Moments points(Sim faultFree, IntFunction<List<BlindSpot.Way>> ways) {
         var points = new ArrayList<InjectionPoint>();
-        List<String> events = faultFree.events();
-        int before = faultFree.eventsBeforeBlindSpots();
+        List<String> events = faultFree.watchEvents.untilEnd();
+        int before = faultFree.watchEvents.before();
         for (int event = before + 1; event <= events.size(); event++) {
             for (var way : ways.apply(event)) {
                 int restart = event + (way == BlindSpot.Way.STALE_SOON ? SOON : LATER);

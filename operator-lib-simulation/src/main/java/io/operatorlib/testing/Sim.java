@@ -41,8 +41,8 @@ public final class Sim implements AutoCloseable {
     private final boolean ownThreads;
     private final Kernel kernel;
     private final RepeatedEffects repeated;
-    private final Effects effects;
-    private final WatchEventLog watchEvents;
+    final Effects effects;
+    final WatchEventLog watchEvents;
     private final Network operatorNetwork;
     private final SimProcesses processes;
     private Supplier<String> description = () -> "";
@@ -270,12 +270,10 @@ public final class Sim implements AutoCloseable {
         startInjectionHere();
     }
 
-    int eventsBeforeBlindSpots() {
-        return watchEvents.before();
-    }
-
-    int effectsBeforeCrashPoints() {
-        return effects.before();
+    /** Excludes everything from now on from {@link CrashPoints} and {@link MissedEvents}, such as periodic work. */
+    public void endInjectionHere() {
+        effects.endHere();
+        watchEvents.endHere();
     }
 
     /** The number of starts of the operator so far, over all replicas. */
@@ -327,7 +325,7 @@ public final class Sim implements AutoCloseable {
         if (!kernel.runUntil(name, condition, atMost)) {
             String problem = "not true within " + atMost.toSeconds() + " s of simulated time: " + name;
             throw new SimulationFailure(
-                    Invariants.CONVERGES, problem + "\n" + description.get() + kernel.waiting(), null);
+                    Invariants.CONVERGES, problem + "\n" + description.get() + processes.describe(), null);
         }
     }
 
@@ -342,14 +340,12 @@ public final class Sim implements AutoCloseable {
      * @throws SimulationFailure if it has one
      */
     public void quiet(Duration time) {
-        int before = effects.count();
-        int changes = effects.changes();
-        watchEvents.missNothingDuring(() -> pass(time));
-        if (effects.changes() > changes) {
-            var written = effects.done().subList(before, effects.count());
-            throw new SimulationFailure(
-                    Invariants.NO_IDLE_WRITES, "the operator wrote in a steady state: " + written, null);
-        }
+        effects.requireNoneDuring(() -> watchEvents.missNothingDuring(() -> pass(time)));
+    }
+
+    /** Accepts matching {@link #effects()} during {@link #quiet}, and any number of them. {@code *} is any text. */
+    public void ignoreEffects(String pattern) {
+        repeated.allow(pattern);
     }
 
     /** The name of the process whose thread runs now, for example {@code operator-2}. */

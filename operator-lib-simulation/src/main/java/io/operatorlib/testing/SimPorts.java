@@ -74,7 +74,9 @@ public final class SimPorts {
      * Makes a call that can change an external system. Other threads run first, and a fault can be injected.
      *
      * @param what the call's name in the event log and in reports
-     * @param noReply makes the exception for a lost reply, after which the caller does not know whether the call succeeded
+     * @param noReply makes the exception for a lost reply, after which the caller does not know whether the call succeeded.
+     *     Use the exception of your client, or an {@code UncheckedIOException}: one of {@code java.lang} or {@code
+     *     java.util} that escapes from the operator's code counts as a bug
      */
     public <R> R effect(String what, Supplier<R> body, Supplier<? extends RuntimeException> noReply) {
         kernel.enter(incarnation);

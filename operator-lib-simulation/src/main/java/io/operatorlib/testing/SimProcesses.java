@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the programs of a simulation, and restarts those of the operator after each crash. */
@@ -22,6 +23,7 @@ final class SimProcesses {
     private final WatchEventLog watchEvents;
     private final Network operatorNetwork;
     private final List<SimProcess> operators = new ArrayList<>();
+    private final List<ProcessRun> operatorRuns = new ArrayList<>();
     private int incarnations;
     private @Nullable Duration absence;
 
@@ -73,8 +75,10 @@ final class SimProcesses {
         var next = begin("operator-" + ++incarnations, server, program, own, Optional.of(watchEvents), network);
         var process = new SimProcess(kernel, next, network);
         operators.add(process);
+        operatorRuns.add(next);
         next.whenCrashed(() -> {
             operators.remove(process);
+            operatorRuns.remove(next);
             kernel.fork(kernel.driver().incarnation, "restart", () -> {
                 var wait = absence == null ? own.restart() : absence;
                 absence = null;
@@ -112,6 +116,11 @@ final class SimProcesses {
     /** The processes of the operator that run now. */
     List<SimProcess> operators() {
         return List.copyOf(operators);
+    }
+
+    /** What the programs do now, for a report: the operator's last exception, and what each thread waits for. */
+    String describe() {
+        return operatorRuns.stream().map(ProcessRun::lastException).collect(Collectors.joining()) + kernel.waiting();
     }
 
     /** The number of starts of the operator so far, over all replicas. */

@@ -3,9 +3,11 @@ package io.operatorlib.spring;
 import io.kubernetes.client.openapi.ApiClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.leader.LeaderElection;
@@ -22,8 +24,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
- * Runs one operator with all {@link Controller} and {@link Crd} beans of the application. Each bean that is made here can
- * be replaced by one of the application's own.
+ * Runs one operator with all {@link Controller}, {@link ControllerOptions}, {@link Crd} and {@link AdmissionWebhook} beans
+ * of the application. Each bean that is made here can be replaced by one of the application's own.
  */
 @AutoConfiguration(
         afterName = {
@@ -67,6 +69,8 @@ public class OperatorAutoConfiguration {
             Environment environment,
             ObjectProvider<Controller<?, ?>> controllers,
             ObjectProvider<Crd> crds,
+            ObjectProvider<ControllerOptions> options,
+            ObjectProvider<AdmissionWebhook<?>> admission,
             ObjectProvider<ConversionServer> conversion,
             ObjectProvider<LeaderElection> election) {
         String name =
@@ -82,8 +86,17 @@ public class OperatorAutoConfiguration {
         for (Controller<?, ?> controller : controllers.orderedStream().toList()) {
             operator = operator.controller(controller);
         }
+        for (ControllerOptions each : options.orderedStream().toList()) {
+            operator = operator.options(each);
+        }
+        for (AdmissionWebhook<?> each : admission.orderedStream().toList()) {
+            operator = operator.admission(each);
+        }
+        for (var label : properties.namespaceLabels().entrySet()) {
+            operator = operator.namespacesWithLabel(label.getKey(), label.getValue());
+        }
         ConversionServer webhook = conversion.getIfUnique();
-        operator = webhook == null ? operator : operator.conversionWebhook(webhook);
+        operator = webhook == null ? operator : operator.webhookServer(webhook);
         LeaderElection own = election.getIfUnique();
         if (own != null) {
             return operator.leaderElection(own);

@@ -1,7 +1,9 @@
 package io.operatorlib.spring;
 
+import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +34,15 @@ public final class OperatorLifecycle implements SmartLifecycle {
     /** The running operator; empty before the application has started, and after it was stopped. */
     public Optional<RunningOperator> operator() {
         return Optional.ofNullable(running);
+    }
+
+    /**
+     * Reports an event from outside Kubernetes, for example from a message listener; see {@link RunningOperator#trigger}.
+     *
+     * @return false if the operator does not run, or another replica leads
+     */
+    public boolean trigger(Kind<?, ?> kind, ResourceKey key) {
+        return operator().map(present -> present.trigger(kind, key)).orElse(false);
     }
 
     boolean healthy() {

@@ -4,6 +4,7 @@ import io.operatorlib.crd.CrdPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -14,6 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled whether the operator starts with the application
  * @param name the operator's name; {@code spring.application.name} if it is not set
  * @param namespaces the namespaces that it watches; none means all
+ * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
  * @param crdPolicy what to do about the CRDs at startup
  * @param leaderElection whether replicas elect a leader, with a Lease of the operator's name
  * @param kubeconfig the kubeconfig to use; by default that of kubectl, or the pod's service account
@@ -24,6 +26,7 @@ record OperatorProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String name,
         @DefaultValue List<String> namespaces,
+        @DefaultValue Map<String, String> namespaceLabels,
         @DefaultValue("apply") CrdPolicy crdPolicy,
         @DefaultValue("false") boolean leaderElection,
         @Nullable Path kubeconfig,

@@ -3,12 +3,19 @@ package io.operatorlib.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.Schedulers;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.admission.Verdict;
+import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -94,7 +101,10 @@ class OperatorAutoConfigurationTest {
                                     .counters())
                             .isNotEmpty();
                     var lifecycle = context.getBean(OperatorLifecycle.class);
+                    var home = new ResourceKey("default", "home");
+                    assertThat(lifecycle.trigger(PAGE, home)).isTrue();
                     lifecycle.stop();
+                    assertThat(lifecycle.trigger(PAGE, home)).isFalse();
                     assertThat(lifecycle.isRunning()).isFalse();
                     assertThat(readiness.health().getStatus()).isEqualTo(Status.DOWN);
                     assertThat(context.getBean("operatorLiveness", HealthIndicator.class)
@@ -109,6 +119,30 @@ class OperatorAutoConfigurationTest {
         while (!condition.getAsBoolean()) {
             scheduler.sleep(Duration.ofMillis(10));
         }
+    }
+
+    @Test
+    void optionsWebhooksAndNamespaceLabelsReachTheOperator() {
+        runner.withUserConfiguration(Application.class)
+                .withPropertyValues("operatorlib.name=pages", "operatorlib.namespace-labels[example.com/team]=web")
+                .withBean(
+                        ControllerOptions.class,
+                        () -> ControllerOptions.of(PAGE).actionsMay(V1Pod.class, "get"))
+                .withBean(
+                        AdmissionWebhook.class, () -> AdmissionWebhook.of(PAGE).validates(request -> Verdict.allow()))
+                .withBean(
+                        ConversionServer.class,
+                        () -> ConversionServer.at("https://127.0.0.1", "pages").port(0))
+                .run(context -> {
+                    await(context.getBean(OperatorLifecycle.class)::ready);
+                    assertThat(context.getBean(Operator.class).rbacManifests()).contains("[pods]");
+                    var configuration = ApiRequest.of(
+                            Method.GET, "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/pages");
+                    assertThat(context.getBean(KubeApi.class)
+                                    .send(configuration)
+                                    .text())
+                            .contains("validate.pages.example.com", "\"example.com/team\":\"web\"");
+                });
     }
 
     @Test

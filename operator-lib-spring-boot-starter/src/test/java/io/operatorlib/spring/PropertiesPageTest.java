@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class PropertiesPageTest {
     private static final Path PAGE = Path.of("../docs/writing-operators/embed.md");
+    private static final Path NAMESPACES = PAGE.resolveSibling("namespaces.md");
     private static final String METADATA = "/META-INF/spring-configuration-metadata.json";
 
     @Test
@@ -30,7 +31,7 @@ class PropertiesPageTest {
             }
         }
         assertThat(Pattern.compile("(?m)^\\| `(operatorlib\\.[a-z-]+)`")
-                        .matcher(Files.readString(PAGE))
+                        .matcher(Files.readString(PAGE) + Files.readString(NAMESPACES))
                         .results()
                         .map((MatchResult row) -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(declared);

@@ -46,10 +46,14 @@ public record CrdCompatibility(List<CrdChange> changes) {
     }
 
     static CrdCompatibility between(JsonObject before, Crd after) {
+        CrdCompatibility all = between(before, after.tree());
+        if (all.unchanged()) {
+            return all;
+        }
         Set<String> former = after.versions().stream()
                 .flatMap(version -> version.formerFields().stream())
                 .collect(Collectors.toSet());
-        return new CrdCompatibility(between(before, after.tree()).changes().stream()
+        return new CrdCompatibility(all.changes().stream()
                 .map(change -> former.contains(change.where())
                         ? new CrdChange(Impact.RISKY, change.where(), "field removed, which the operator computes")
                         : change)

@@ -77,10 +77,7 @@ public final class OperatorProcess {
         }
     }
 
-    /**
-     * Connects in the background. That loads the models of a thousand kinds, which takes as long as the rest of the
-     * start.
-     */
+    /** Reads the kubeconfig in the background, while metrics and logging start. */
     private static FutureTask<KubeApi> connect(Scheduler scheduler) {
         var connecting = new FutureTask<>(KubeApis::fromEnvironment);
         scheduler.fork("connect", connecting);

@@ -2,6 +2,7 @@ package io.operatorlib.internal;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
@@ -10,7 +11,10 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.CrdRegistration;
+import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.http.HealthServer;
+import io.operatorlib.internal.http.WebhookServer;
+import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.spi.Scheduler;
@@ -25,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running operator with all that surrounds its engine: the conversion webhook, the check of its permissions, and the
+ * A running operator with all that surrounds its engine: the webhook server, the check of its permissions, and the
  * HTTP server for probes and metrics. It is ready only if each of them is.
  */
 public final class ServedOperator implements RunningOperator {
@@ -33,6 +37,7 @@ public final class ServedOperator implements RunningOperator {
 
     private final RunningOperator engine;
     private final AccessCheck access;
+    private final ThreadDeaths threads;
     private final Scheduler.Task checking;
     private final Optional<ConversionWebhookManager> webhook;
     private @Nullable HealthServer http;
@@ -44,7 +49,8 @@ public final class ServedOperator implements RunningOperator {
      * @param http whether there is an HTTP server for probes and metrics
      * @param permissions the permissions to check at the start
      * @param namespaces the namespaces that the operator watches; none means all
-     * @param conversion the conversion webhook, if there is one
+     * @param conversion the webhook server, if there is one
+     * @param admission the admission webhooks on that server
      * @param crds the CRDs of the operator
      */
     public record Settings(
@@ -53,6 +59,7 @@ public final class ServedOperator implements RunningOperator {
             RequiredPermissions permissions,
             List<String> namespaces,
             Optional<ConversionServer> conversion,
+            AdmissionRules admission,
             List<Crd> crds) {}
 
     /** Starts the engine. */
@@ -64,10 +71,12 @@ public final class ServedOperator implements RunningOperator {
     private ServedOperator(
             RunningOperator engine,
             AccessCheck access,
+            ThreadDeaths threads,
             Scheduler.Task checking,
             Optional<ConversionWebhookManager> webhook) {
         this.engine = engine;
         this.access = access;
+        this.threads = threads;
         this.checking = checking;
         this.webhook = webhook;
     }
@@ -80,18 +89,23 @@ public final class ServedOperator implements RunningOperator {
     public static ServedOperator start(Start engine, Settings settings, OperatorEnvironment environment) {
         var kube = environment.kubeApi();
         var scheduler = environment.scheduler();
+        var threads = new ThreadDeaths(scheduler);
+        var host = settings.address().getAddress();
         var webhook = settings.conversion()
-                .map(conversion -> ConversionWebhookManager.start(
+                .map(conversion -> new ConversionWebhookManager(
                         conversion,
+                        settings.admission(),
                         kube,
-                        scheduler,
+                        threads,
                         settings.crds(),
-                        settings.address().getAddress()));
+                        answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers),
+                        ConversionWebhookManager.USUAL));
         var access = new AccessCheck(kube, scheduler, settings.permissions(), settings.namespaces());
         var served = new ServedOperator(
                 webhook.map(server -> engine.on(environment, server::prepared))
                         .orElseGet(() -> engine.on(environment, crd -> crd)),
                 access,
+                threads,
                 access.start(),
                 webhook);
         if (settings.http()) {
@@ -148,7 +162,7 @@ public final class ServedOperator implements RunningOperator {
 
     @Override
     public boolean healthy() {
-        return engine.healthy();
+        return engine.healthy() && threads.deaths().isEmpty();
     }
 
     @Override
@@ -161,9 +175,15 @@ public final class ServedOperator implements RunningOperator {
     @Override
     public List<String> problems() {
         var problems = new ArrayList<>(engine.problems());
+        problems.addAll(threads.deaths());
         webhook.ifPresent(server -> problems.addAll(server.problems()));
         access.missing().forEach(permission -> problems.add("permission is missing: " + permission));
         return problems;
+    }
+
+    @Override
+    public boolean trigger(Kind<?, ?> kind, ResourceKey key) {
+        return engine.trigger(kind, key);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.operatorlib.tls;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import io.operatorlib.internal.tls.Certificates;
 import io.operatorlib.internal.tls.ClientSslContext;
 import io.operatorlib.internal.tls.Credential;
@@ -34,6 +37,18 @@ public record Certificate(String chain, String key) {
     /** A certificate is renewed when this part of its validity is left: enough time to notice that it is not. */
     private static final int LEFT = 3;
 
+    /** The characters of some hundred certificates. */
+    private static final int MAX_PARSED = 500_000;
+
+    /**
+     * Reconcilers ask about the same few certificates again and again. A parsed certificate remembers the key that it was
+     * last verified with, which saves a millisecond for each question.
+     */
+    private static final LoadingCache<String, List<X509Certificate>> PARSED = CacheBuilder.newBuilder()
+            .maximumWeight(MAX_PARSED)
+            .<String, List<X509Certificate>>weigher((text, parsed) -> text.length())
+            .build(CacheLoader.from(text -> List.copyOf(Pem.certificates(text))));
+
     /** Creates a certificate authority. */
     public static Certificate authority(String name, Instant now, Duration validity) {
         return of(Certificates.authority(name, now, validity));
@@ -60,7 +75,7 @@ public record Certificate(String chain, String key) {
     }
 
     private Optional<X509Certificate> first() {
-        return Pem.certificates(chain).stream().findFirst();
+        return PARSED.getUnchecked(chain).stream().findFirst();
     }
 
     /** The beginning of the validity; empty if there is no certificate. */
@@ -96,8 +111,8 @@ public record Certificate(String chain, String key) {
 
     /** Tells whether one of these authorities has signed the certificate, or an intermediate one in its chain. */
     public boolean isSignedBy(String authorities) {
-        List<X509Certificate> own = Pem.certificates(chain);
-        return Pem.certificates(authorities).stream()
+        List<X509Certificate> own = PARSED.getUnchecked(chain);
+        return PARSED.getUnchecked(authorities).stream()
                 .anyMatch(authority -> own.stream().anyMatch(each -> signs(authority.getPublicKey(), each)));
     }
 
@@ -127,7 +142,7 @@ public record Certificate(String chain, String key) {
         if (!belongs(secret.get(), certificate.get().getPublicKey())) {
             return Optional.of("the private key does not belong to the certificate");
         }
-        if (Pem.certificates(authorities).isEmpty()) {
+        if (PARSED.getUnchecked(authorities).isEmpty()) {
             return Optional.of("the certificate of the authority is missing or not in PEM");
         }
         Instant end = certificate.get().getNotAfter().toInstant();
@@ -174,7 +189,7 @@ public record Certificate(String chain, String key) {
      */
     public SSLContext clientContext(String authorities) throws GeneralSecurityException, IOException {
         var secret = Pem.key(key).orElseThrow(() -> new GeneralSecurityException("there is no private key"));
-        return ClientSslContext.of(Pem.certificates(authorities), secret, Pem.certificates(chain));
+        return ClientSslContext.of(PARSED.getUnchecked(authorities), secret, PARSED.getUnchecked(chain));
     }
 
     /**
@@ -184,7 +199,7 @@ public record Certificate(String chain, String key) {
      * @param authorities their certificates, in PEM
      */
     public static TrustManager[] trustManagers(String authorities) throws GeneralSecurityException, IOException {
-        return ClientSslContext.trustManagers(Pem.certificates(authorities));
+        return ClientSslContext.trustManagers(PARSED.getUnchecked(authorities));
     }
 
     /** Never contains the private key. */

@@ -28,6 +28,8 @@ record PodTemplate(
         Map<String, String> requests,
         Map<String, String> limits,
         Map<String, String> labels) {
+    private static final Gson GSON = new Gson();
+
     /** The annotation of a pod with its template, as JSON. */
     static final String ANNOTATION = PostgresCluster.GROUP + "/template";
 
@@ -75,11 +77,11 @@ record PodTemplate(
     static Optional<PodTemplate> read(V1Pod pod) {
         var annotations = Objects.requireNonNull(pod.getMetadata()).getAnnotations();
         return Optional.ofNullable(annotations == null ? null : annotations.get(ANNOTATION))
-                .map(json -> new Gson().fromJson(json, PodTemplate.class));
+                .map(json -> GSON.fromJson(json, PodTemplate.class));
     }
 
     String json() {
-        return new Gson().toJson(this);
+        return GSON.toJson(this);
     }
 
     String imageName() {

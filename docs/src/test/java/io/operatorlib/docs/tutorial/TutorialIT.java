@@ -37,7 +37,7 @@ class TutorialIT {
     @Test
     void yourFirstOperator(@TempDir Path place) throws Exception {
         Path settings = Files.createDirectories(place.resolve("home/.m2")).resolve("settings.xml");
-        String maven = "-Duser.home=" + place.resolve("home");
+        String maven = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.home=" + place.resolve("home");
         if (NEWCOMER) {
             Path clone = place.resolve("clone");
             var git = List.of("git", "clone", "-q", ROOT.toString(), clone.toString());

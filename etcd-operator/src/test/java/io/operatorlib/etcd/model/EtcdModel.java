@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.model;
 
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.model.auth.ModelAuth;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public final class EtcdModel {
     /** etcd's HealthInterval: membership changes are refused until peers have been connected for this time. */
     public static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
 
+    private final ModelAuth auth = new ModelAuth();
     private final Scheduler scheduler;
     private final Runnable changed;
     private final EventQueue agenda;
@@ -365,5 +367,10 @@ public final class EtcdModel {
     /** Transfers leadership; returns whether that succeeded. */
     boolean transfer(EtcdProcess leader, EtcdProcess successor) {
         return raft.transfer(leader, successor);
+    }
+
+    /** The users and roles, which all clusters of a model share. */
+    public ModelAuth auth() {
+        return auth;
     }
 }

@@ -1,10 +1,13 @@
 package io.operatorlib.etcd.model;
 
 import io.operatorlib.etcd.ClusterVersion;
+import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.client.Logins;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
 import io.operatorlib.testing.SimPorts;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The operator's client for the model of etcd. Each membership change is a write around which the operator can crash. */
@@ -31,9 +35,16 @@ public final class ModelEtcdClient implements Etcd {
     private final EtcdModel model;
     private final MemberRules rules;
     private final SimPorts ports;
-    private List<Long> lastSeen = List.of();
+    private final Logins logins;
+    private final List<Long> lastSeen;
 
     public ModelEtcdClient(EtcdModel model, SimPorts ports) {
+        this(model, ports, Logins.of(Credentials.NONE), new ArrayList<>());
+    }
+
+    private ModelEtcdClient(EtcdModel model, SimPorts ports, Logins logins, List<Long> lastSeen) {
+        this.logins = logins;
+        this.lastSeen = lastSeen;
         this.model = model;
         this.rules = new MemberRules(model);
         this.ports = ports;
@@ -47,7 +58,9 @@ public final class ModelEtcdClient implements Etcd {
             sleep(TIME_OUT);
             throw new EtcdException(Reason.NO_QUORUM, "no member could serve a read by quorum");
         }
-        lastSeen = seen.get().ids();
+        model.auth().requireRoot(logins);
+        lastSeen.clear();
+        lastSeen.addAll(seen.get().ids());
         return seen.get();
     }
 
@@ -190,6 +203,36 @@ public final class ModelEtcdClient implements Etcd {
         change("etcd cancel downgrade", ask, atMost, rules::cancelDowngrade);
     }
 
+    @Override
+    public Etcd with(Credentials other) {
+        return new ModelEtcdClient(model, ports, Logins.of(other), lastSeen);
+    }
+
+    @Override
+    public Etcd preferring(String user, String password) {
+        return new ModelEtcdClient(model, ports, logins.preferring(user, password), lastSeen);
+    }
+
+    @Override
+    public EtcdAuth auth(Endpoint ask) {
+        return new EtcdAuth() {
+            @Override
+            public State read(Predicate<String> users, Predicate<String> roles) {
+                sleep(ROUND_TRIP);
+                model.auth().requireRoot(logins);
+                return ports.call("etcd users", () -> model.auth().read(users, roles));
+            }
+
+            @Override
+            public void change(Change change, Duration atMost) {
+                // the hash of a password is random, and a run depends on its seed only
+                String what = "etcd " + change.toString().replaceAll(":[0-9a-f]{56}", "");
+                ModelEtcdClient.this.change(
+                        what, ask, atMost, asked -> model.auth().change(change, atMost));
+            }
+        };
+    }
+
     private interface Request {
         void at(EtcdProcess asked);
     }
@@ -208,6 +251,7 @@ public final class ModelEtcdClient implements Etcd {
                                 .orElseThrow(() -> new EtcdException(
                                         Reason.NO_ANSWER, "UNAVAILABLE: io exception: connection refused"));
                         checkListWasRead(asked, what);
+                        model.auth().requireRoot(logins);
                         request.at(asked);
                         return asked;
                     },

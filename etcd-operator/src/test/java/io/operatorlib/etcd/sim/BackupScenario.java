@@ -51,13 +51,17 @@ final class BackupScenario {
                                     return () -> cluster.kubernetes().patch(BACKUP, RARE);
                                 })
                         .destructive())
-                .fault(Fault.<TestCluster>lasting("the store refuses", Kind.PODS, (sim, cluster, choice) -> {
-                            cluster.runtime().snapshots().available(false);
-                            return () -> cluster.runtime().snapshots().available(true);
-                        })
-                        .destructive())
+                .fault(refusingStore())
                 .fault(Fault.<TestCluster>deletion(TestCluster::kubernetes, JOBS)
                         .destructive());
+    }
+
+    static Fault<TestCluster> refusingStore() {
+        return Fault.<TestCluster>lasting("the store refuses", Kind.PODS, (sim, cluster, choice) -> {
+                    cluster.runtime().snapshots().available(false);
+                    return () -> cluster.runtime().snapshots().available(true);
+                })
+                .destructive();
     }
 
     private static boolean isStored(TestCluster cluster) {

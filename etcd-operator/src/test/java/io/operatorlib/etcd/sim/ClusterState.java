@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The state of an etcd cluster in Kubernetes and in the model: complete, hibernated, or deleted. */
-final class ClusterState {
+public final class ClusterState {
     private static final String RESOURCE = TestCluster.CLUSTERS + "/" + TestCluster.NAME;
 
     /** The label of pods that take snapshots, which are no members. */
@@ -63,7 +63,7 @@ final class ClusterState {
     }
 
     /** Tells whether so many members serve, and nothing else is left. */
-    boolean isComplete(int size, boolean persistent) {
+    public boolean isComplete(int size, boolean persistent) {
         if (model.clusters().isEmpty()) {
             return false;
         }
@@ -97,14 +97,25 @@ final class ClusterState {
                 .isEmpty();
     }
 
+    /** A condition as {@code status reason: message}; empty if there is none. */
+    public String condition(String type) {
+        return cluster.get(RESOURCE).stream()
+                .flatMap(etcd -> Json.objects(etcd, "status", "conditions").stream())
+                .filter(condition -> Json.text(condition, "type").equals(type))
+                .map(condition -> Json.text(condition, "status") + " " + Json.text(condition, "reason") + ": "
+                        + Json.text(condition, "message"))
+                .findFirst()
+                .orElse("");
+    }
+
     /** The names in the newest cluster's member list. */
-    Set<String> listed() {
+    public Set<String> listed() {
         return model.clusters().isEmpty() ? Set.of() : judge.members(newest());
     }
 
-    /** The ID of the cluster that formed last. */
+    /** The ID of the cluster that formed last, unless its restore was cancelled. */
     long newest() {
-        var clusters = model.clusters();
+        var clusters = judge.clusters();
         return clusters.get(clusters.size() - 1);
     }
 

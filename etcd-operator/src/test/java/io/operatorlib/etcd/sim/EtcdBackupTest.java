@@ -7,6 +7,7 @@ import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,18 @@ class EtcdBackupTest {
             unused.removeIf(grant -> grant.startsWith("list ")); // needed if a server cannot stream lists
             unused.remove("get jobs.batch"); // needed after a lost reply
             assertThat(unused).isEmpty();
+        }
+    }
+
+    @Test
+    void aJobFollowsTheMembersWhileTheSpecHasAnotherEncryption() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim);
+            cluster.editSpec("paused", "true");
+            cluster.editSpec("tls", "{\"clients\": \"Required\"}");
+            sim.pass(Duration.ofSeconds(5));
+            backUp(sim, cluster);
+            assertThat(cluster.kubernetes().list(JOBS).toString()).contains("https://db-client", "http://db-client");
         }
     }
 }

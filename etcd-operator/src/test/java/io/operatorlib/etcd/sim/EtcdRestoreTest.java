@@ -158,6 +158,24 @@ class EtcdRestoreTest {
     }
 
     @Test
+    void aRestoreThatIsDeletedWhenItsMemberHasStartedLeavesTheClusterAsItWas() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 3, true);
+            var saved = backUp(sim, cluster);
+            long old = cluster.state().newest();
+            restore(cluster, "\"store\": " + STORE);
+            sim.eventually(
+                    TestCluster.CONVERGED,
+                    "the member has started",
+                    () -> cluster.model().clusters().size() == 2);
+            cluster.kubernetes().delete(RESTORES + "/" + TestCluster.NAME);
+            cluster.converges(3);
+            assertThat(cluster.state().newest()).isEqualTo(old);
+            assertThat(keys(cluster)).containsAllEntriesOf(saved);
+        }
+    }
+
+    @Test
     void aDeletedRestoreLeavesTheClusterAsItWas() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 3, true);

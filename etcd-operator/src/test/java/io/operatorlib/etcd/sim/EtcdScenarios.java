@@ -106,11 +106,30 @@ final class EtcdScenarios {
                 .fault(eviction());
     }
 
-    private static ChaosScenario<TestCluster> specs(ChaosScenario<TestCluster> scenario) {
+    /** A cluster of three whose version and options are edited, with or without volumes. */
+    static ChaosScenario<TestCluster> upgraded(InstallManifestRbac role) {
+        var scenario = ChaosScenario.ofFixture(
+                        "etcd-upgraded", sim -> new TestCluster(sim, role), TestCluster::kubernetes)
+                .setup((sim, cluster, choice) -> {
+                    if (sim.scheduler().random().nextBoolean()) {
+                        cluster.withStorage().version("3.5.35").createOnVolumes(3);
+                    } else {
+                        cluster.version("3.5.35").create(3);
+                    }
+                })
+                .eventually(DESIRED, TestCluster::isComplete);
+        return EtcdFaults.ofProcesses(versionsAndOptions(scenario)).fault(EtcdFaults.aPodAndItsData());
+    }
+
+    private static ChaosScenario<TestCluster> versionsAndOptions(ChaosScenario<TestCluster> scenario) {
         return scenario.destructiveEdit("version 3.6.16", cluster -> cluster.version("3.6.16"))
                 .destructiveEdit("version 3.7.3", cluster -> cluster.version("3.7.3"))
                 .destructiveEdit("an option", cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}"))
-                .destructiveEdit("no options", cluster -> cluster.editSpec("options", "null"))
+                .destructiveEdit("no options", cluster -> cluster.editSpec("options", "null"));
+    }
+
+    private static ChaosScenario<TestCluster> specs(ChaosScenario<TestCluster> scenario) {
+        return versionsAndOptions(scenario)
                 .destructiveEdit("TLS", cluster -> cluster.editSpec("tls", "{\"clients\":\"Required\"}"))
                 .destructiveEdit("plain text", cluster -> cluster.editSpec("tls", "null"))
                 .destructiveEdit("a label", cluster -> cluster.editSpec("pod", "{\"labels\":{\"team\":\"storage\"}}"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.ClusterVersion;
+import io.operatorlib.etcd.DeceivingEtcd;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -54,6 +55,33 @@ class EtcdUpgradeTest {
             cluster.converges(3);
             story.accept(cluster);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
+        for (int millis = 0; millis <= 2_800; millis += 400) {
+            try (var sim = Sim.seeded(1)) {
+                var cluster = cluster(sim).withStorage().version("3.6.16");
+                if (persistent) {
+                    cluster.createOnVolumes(1);
+                } else {
+                    cluster.create(3);
+                }
+                cluster.converges(cluster.size());
+                cluster.version("3.7.3");
+                cluster.eventually(
+                        UPGRADED,
+                        "all members run 3.7",
+                        () -> cluster.model()
+                                        .running(process -> process.release.minor() == 7)
+                                        .size()
+                                == cluster.size());
+                sim.pass(Duration.ofMillis(millis + 1));
+                cluster.version("3.6.16");
+                cluster.converges(cluster.size());
+            }
+        }
     }
 
     @ParameterizedTest

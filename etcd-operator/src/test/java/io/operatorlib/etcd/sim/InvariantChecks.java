@@ -4,8 +4,10 @@ import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.EtcdFlags;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.MemberRules;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +24,11 @@ final class InvariantChecks {
     private final EtcdModel model;
     private final RolloutChecks rollouts;
 
+    /** The tokens of restores that ended before they replaced the cluster. Their members never had clients. */
+    private final Set<String> cancelled = new TreeSet<>();
+
+    private Optional<String> restoring = Optional.empty();
+
     InvariantChecks(SimCluster cluster, EtcdModel model) {
         this.rollouts = new RolloutChecks(cluster, model);
         this.cluster = cluster;
@@ -30,7 +37,31 @@ final class InvariantChecks {
         model.begins(this::check);
     }
 
+    /** The clusters in the order in which they formed, without those of cancelled restores. */
+    List<Long> clusters() {
+        return cancelled.isEmpty()
+                ? model.clusters()
+                : model.clusters().stream()
+                        .filter(id -> !cancelled.contains(model.tokens().get(id)))
+                        .toList();
+    }
+
+    private void followRestore(StoredRecord record) {
+        String state = Json.text(record.annotations(), GROUP + "/restoration");
+        if (state.isEmpty()) {
+            restoring.ifPresent(cancelled::add);
+        }
+        restoring = Optional.of(state)
+                .filter(text -> !text.isEmpty())
+                .map(Json::parse)
+                .filter(restore -> !restore.has("source"))
+                .map(restore -> Json.text(restore, "token"));
+    }
+
     private void check(LoggedRequest request) {
+        if (request.changed() && request.name().equals(TestCluster.NAME + "-latch")) {
+            bootstrapRecord().ifPresent(this::followRestore);
+        }
         boolean deletes = request.verb().equals("delete") && request.status() < 300 && cluster.isByOperator(request);
         if (request.resource().equals("pods") && request.status() < 300 && cluster.isByOperator(request)) {
             rollouts.check(request, members());
@@ -52,12 +83,12 @@ final class InvariantChecks {
 
     /** Tells whether a member belongs to a cluster whose data another one has replaced, or is about to replace. */
     private boolean isReplaced(String name) {
-        var clusters = model.clusters();
+        var clusters = clusters();
         return !members(clusters.get(clusters.size() - 1)).contains(name);
     }
 
     private void checkReplaced(LoggedRequest request) {
-        var clusters = model.clusters();
+        var clusters = clusters();
         long newest = clusters.get(clusters.size() - 1);
         var leader = model.leader(newest);
         if (leader.isEmpty()) {
@@ -91,7 +122,7 @@ final class InvariantChecks {
                             (bootstrapRecord.token().equals(flags.token()) && bootstrapRecord.hasAnnotation("armed"))
                                     || bootstrapRecord.isRestoring(flags.token()))
                     .isPresent();
-            if (!armed) {
+            if (!armed && !cancelled.contains(flags.token())) {
                 model.violation("I14: " + flags.name() + " bootstraps a cluster without an armed record");
             }
         }
@@ -109,7 +140,7 @@ final class InvariantChecks {
     /** The names in the member lists of all clusters. */
     Set<String> members() {
         var names = new TreeSet<String>();
-        model.clusters().forEach(id -> names.addAll(members(id)));
+        clusters().forEach(id -> names.addAll(members(id)));
         return names;
     }
 

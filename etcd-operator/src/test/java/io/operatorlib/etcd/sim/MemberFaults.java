@@ -7,7 +7,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 
 /** Faults of single members: of their processes, pods, volumes and nodes. */
-final class MemberFaults {
+public final class MemberFaults {
     /** What the controller of taints says of pods on a node that does not answer. */
     private static final String NODE_GONE = """
             {"status": {"conditions": [{"type": "DisruptionTarget", "status": "True", "reason": "DeletionByTaintManager",
@@ -33,7 +33,7 @@ final class MemberFaults {
     }
 
     /** A pod is deleted, and with its emptyDir the member's data; the member is removed in the end. */
-    void losePod(boolean leader) {
+    public void losePod(boolean leader) {
         var name = choose(leader).flags.name();
         kubernetes.delete(TestCluster.PODS + "/" + name);
         isRemoved(name);

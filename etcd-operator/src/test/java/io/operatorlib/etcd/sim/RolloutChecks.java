@@ -63,7 +63,8 @@ final class RolloutChecks {
         }
         boolean others = !model.running(running -> running != process.get() && serves(running))
                 .isEmpty();
-        if (others && model.leadsFor(process.get(), SETTLED)) {
+        // a member that stands still takes itself for the leader after the others have elected a new one
+        if (others && model.canRead(process.get()) && model.leadsFor(process.get(), SETTLED)) {
             model.violation("R2: " + request.name() + " was taken down while it was the leader");
         }
         changed.put(request.name(), process.get());

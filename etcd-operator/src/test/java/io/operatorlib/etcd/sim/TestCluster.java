@@ -28,24 +28,25 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
  * A simulated Kubernetes cluster with the etcd operator, a kubelet and the model of etcd. It checks the invariants after every
  * step, and has the actions and expectations from which scenarios are composed.
  */
-final class TestCluster {
-    static final String NAME = "db";
+public final class TestCluster {
+    public static final String NAME = "db";
     static final KubeletSettings NODE = KubeletSettings.ofNode("node").events(false);
 
-    static final String PODS = "/api/v1/namespaces/default/pods";
+    public static final String PODS = "/api/v1/namespaces/default/pods";
     static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     static final String VOLUMES = "/api/v1/persistentvolumes";
     static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/etcd-operator/leases/etcd-operator";
-    static final String CLUSTERS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdclusters";
+    public static final String CLUSTERS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdclusters";
 
     /** Longer than a delayed restart, a back-off and a replacement together. */
-    static final Duration CONVERGED = Duration.ofMinutes(10);
+    public static final Duration CONVERGED = Duration.ofMinutes(10);
 
     /** Longer than what follows the last change by itself: an observation, a status, a label. */
     private static final Duration AFTER_LAST_WRITE = Duration.ofSeconds(15);
@@ -70,11 +71,11 @@ final class TestCluster {
     private Optional<Duration> deletedAt = Optional.empty();
     private int size;
 
-    static InstallManifestRbac shippedRole() {
+    public static InstallManifestRbac shippedRole() {
         return InstallManifestRbac.read("etcd-operator", Path.of("deploy/install.yaml"));
     }
 
-    TestCluster(Sim sim, InstallManifestRbac role) {
+    public TestCluster(Sim sim, InstallManifestRbac role) {
         this(sim, role, NODE);
     }
 
@@ -87,7 +88,7 @@ final class TestCluster {
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
-    static TestCluster converting(Sim sim, InstallManifestRbac role) {
+    public static TestCluster converting(Sim sim, InstallManifestRbac role) {
         return new TestCluster(sim, role, NODE, test -> {
             test.kubernetes.server().webhooks(AllVersions.webhooks());
             test.kubernetes.operator(test.program((etcd, name) -> AllVersions.operator(etcd)));
@@ -101,12 +102,12 @@ final class TestCluster {
 
     /** A cluster whose operator sees etcd through a client that is wrong. */
     static TestCluster deceived(Sim sim, InstallManifestRbac role, UnaryOperator<Etcd> deception) {
+        return of(sim, role, etcd -> EtcdOperator.ofClusters(deception.apply(etcd)));
+    }
+
+    public static TestCluster of(Sim sim, InstallManifestRbac role, Function<Etcd, Operator> operator) {
         return new TestCluster(
-                sim,
-                role,
-                NODE,
-                test -> test.kubernetes.operator(
-                        test.program((etcd, name) -> EtcdOperator.ofClusters(deception.apply(etcd)))));
+                sim, role, NODE, test -> test.kubernetes.operator(test.program((etcd, name) -> operator.apply(etcd))));
     }
 
     /** @param operator starts the operator */
@@ -146,7 +147,7 @@ final class TestCluster {
     }
 
     /** Adds the controller that computes the status of PodDisruptionBudgets. */
-    TestCluster withBudgets() {
+    public TestCluster withBudgets() {
         kubernetes.program("budgets", ports -> {
             var unused = ClusterControllers.ofBudgets(ports.kubeApi(), ports.scheduler());
         });
@@ -154,13 +155,13 @@ final class TestCluster {
     }
 
     /** Adds the controllers for volumes and garbage collection. */
-    TestCluster withStorage() {
+    public TestCluster withStorage() {
         StorageControllers.start(kubernetes, runtime);
         return this;
     }
 
     /** Adds the controllers of Jobs and CronJobs. */
-    TestCluster withJobs() {
+    public TestCluster withJobs() {
         kubernetes.program("jobs", ports -> {
             var unused = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
         });
@@ -203,7 +204,7 @@ final class TestCluster {
     }
 
     /** Edits a field of the spec, which also applies when the resource is created again. {@code null} removes the field. */
-    void editSpec(String field, String json) {
+    public void editSpec(String field, String json) {
         specEdits.put(field, json);
         if (!state.gone()) {
             kubernetes.patch(CLUSTERS + "/" + NAME, "{\"spec\":{\"" + field + "\":" + json + "}}");
@@ -211,7 +212,7 @@ final class TestCluster {
     }
 
     /** Declares a version of etcd: that of the next cluster, and that to which the current one is upgraded. */
-    TestCluster version(String version) {
+    public TestCluster version(String version) {
         release = EtcdRelease.parse(version).orElseThrow();
         if (!state.gone()) {
             kubernetes.patch(CLUSTERS + "/" + NAME, "{\"spec\":{\"version\":\"" + version + "\"}}");
@@ -232,11 +233,11 @@ final class TestCluster {
         kubernetes.delete(CLUSTERS + "/" + NAME);
     }
 
-    void create(int size) {
+    public void create(int size) {
         create(size, "");
     }
 
-    void createOnVolumes(int size) {
+    public void createOnVolumes(int size) {
         persistent = true;
         create(size, ", \"storage\": {\"persistent\": {\"size\": \"1Gi\"}}");
     }
@@ -277,7 +278,7 @@ final class TestCluster {
     }
 
     /** Changes the desired size; 0 hibernates the cluster. */
-    void resize(int size) {
+    public void resize(int size) {
         this.size = size;
         if (!state.gone()) {
             kubernetes.patch(CLUSTERS + "/" + NAME, "{\"spec\":{\"size\":" + size + "}}");
@@ -289,35 +290,35 @@ final class TestCluster {
         deletedAt = Optional.of(sim.elapsed());
     }
 
-    ModelContainerRuntime runtime() {
+    public ModelContainerRuntime runtime() {
         return runtime;
     }
 
     /** Faults of single members. */
-    MemberFaults faults() {
+    public MemberFaults faults() {
         return faults;
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return state;
     }
 
-    EtcdModel model() {
+    public EtcdModel model() {
         return model;
     }
 
-    SimCluster kubernetes() {
+    public SimCluster kubernetes() {
         return kubernetes;
     }
 
     /** Starts fault injection: crash points lie after this call. */
-    void injectFaultsFromHere() {
+    public void injectFaultsFromHere() {
         sim.startInjectionHere();
     }
 
     // ---- expectations ----
 
-    void eventually(Duration atMost, String what, BooleanSupplier holds) {
+    public void eventually(Duration atMost, String what, BooleanSupplier holds) {
         sim.eventually(atMost, what, holds);
     }
 
@@ -327,7 +328,7 @@ final class TestCluster {
     }
 
     /** Waits until the cluster has so many voting members, all serving, and nothing else is left. */
-    void converges(int size) {
+    public void converges(int size) {
         sim.eventually(
                 CONVERGED,
                 size + " serve " + release + " and nothing is left over: " + NAME,
@@ -335,7 +336,7 @@ final class TestCluster {
     }
 
     /** Waits until all pods contain a text, and the cluster is complete. */
-    void isChanged(String text) {
+    public void isChanged(String text) {
         sim.eventually(
                 CONVERGED,
                 "all pods contain " + text,
@@ -344,7 +345,7 @@ final class TestCluster {
                                 .allMatch(pod -> pod.toString().contains(text)));
     }
 
-    void isStable() {
+    public void isStable() {
         // writes that were in progress when the last condition became true may still follow
         sim.pass(AFTER_LAST_WRITE);
         // it may have crashed during one of these writes
@@ -372,7 +373,7 @@ final class TestCluster {
     }
 
     /** Tells whether the cluster is in its last desired state: all members serve, or it hibernates, or it is deleted. */
-    boolean isComplete() {
+    public boolean isComplete() {
         if (!wanted) {
             return state.nothingIsLeft();
         }
@@ -384,7 +385,7 @@ final class TestCluster {
         return wanted && size >= 3 && isComplete();
     }
 
-    static String name(JsonObject object) {
+    public static String name(JsonObject object) {
         return object.getAsJsonObject("metadata").get("name").getAsString();
     }
 

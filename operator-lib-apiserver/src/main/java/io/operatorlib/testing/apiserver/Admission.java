@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.testing.apiserver.schema.MatchConditions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * webhooks accept or refuse it.
  *
  * <p><b>Limits.</b> A webhook is called once for each request, also with the reinvocation policy {@code IfNeeded}. The
- * deletion of a collection calls none. Match conditions are not supported: such a webhook fails.
+ * deletion of a collection calls none. Only objects of custom kinds are converted to the version of a webhook.
  */
 final class Admission {
     private static final String GROUP = ".admissionregistration.k8s.io";
@@ -61,9 +62,12 @@ final class Admission {
         JsonObject now = object;
         for (JsonObject webhook : webhooks(MUTATING)) {
             if (matches(webhook, now, old)) {
-                JsonElement patch = ask(webhook, now, old);
+                String version = version(webhook, operation(now, old)).orElseThrow();
+                JsonObject sent = converted(now, version);
+                JsonElement patch = ask(webhook, review(sent, converted(old, version), version));
                 if (!patch.isJsonNull()) {
-                    now = request.orElseThrow().kind().rules().defaulted(JsonPatch.apply(now, patch));
+                    ServedKind kind = request.orElseThrow().kind();
+                    now = kind.rules().defaulted(converted(JsonPatch.apply(sent, patch), kind.version()));
                 }
             }
         }
@@ -79,7 +83,8 @@ final class Admission {
     void check(JsonObject object, JsonObject old) {
         for (JsonObject webhook : webhooks(VALIDATING)) {
             if (matches(webhook, object, old)) {
-                ask(webhook, object, old);
+                String version = version(webhook, operation(object, old)).orElseThrow();
+                ask(webhook, review(converted(object, version), converted(old, version), version));
             }
         }
     }
@@ -99,13 +104,34 @@ final class Admission {
         return object.isEmpty() ? "DELETE" : old.isEmpty() ? "CREATE" : "UPDATE";
     }
 
-    private boolean matches(JsonObject webhook, JsonObject object, JsonObject old) {
-        boolean ruled = false;
-        for (JsonElement rule : Json.array(webhook, "rules")) {
-            ruled |= matches(rule.getAsJsonObject(), operation(object, old));
+    /** The version in which a webhook receives the objects; empty if none of its rules matches the request. */
+    private Optional<String> version(JsonObject webhook, String operation) {
+        ServedKind kind = request.orElseThrow().kind();
+        List<String> versions = Json.array(webhook, "rules").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(rule -> matches(rule, operation))
+                .flatMap(rule -> Json.strings(rule, "apiVersions").stream())
+                .toList();
+        if (versions.contains("*") || versions.contains(kind.version())) {
+            return Optional.of(kind.version());
         }
+        return Json.string(webhook, "matchPolicy").equals("Exact")
+                ? Optional.empty()
+                : versions.stream().findFirst().map(other -> kind.custom() ? other : kind.version());
+    }
+
+    private JsonObject converted(JsonObject object, String version) {
+        ServedKind kind = request.orElseThrow().kind();
+        return object.isEmpty() || !kind.custom()
+                ? object
+                : kind.versions()
+                        .convert(kind.group() + "/" + version, kind.kind(), List.of(object))
+                        .get(0);
+    }
+
+    private boolean matches(JsonObject webhook, JsonObject object, JsonObject old) {
         var selected = LabelSelector.of(Json.object(webhook, "objectSelector"));
-        return ruled
+        return version(webhook, operation(object, old)).isPresent()
                 && (selected.test(LabelSelector.labels(object)) || selected.test(LabelSelector.labels(old)))
                 && inNamespace(Json.object(webhook, "namespaceSelector"), object);
     }
@@ -115,8 +141,6 @@ final class Admission {
         String scope = Json.string(rule, "scope");
         return contains(rule, "operations", operation)
                 && contains(rule, "apiGroups", its.kind().group())
-                // with the default match policy a rule for one version holds for all
-                && !Json.array(rule, "apiVersions").isEmpty()
                 && Json.strings(rule, "resources").stream().anyMatch(this::named)
                 && (scope.equals("*")
                         || scope.equals("Namespaced") == its.kind().namespaced());
@@ -150,14 +174,13 @@ final class Admission {
     }
 
     /** Asks a webhook, and returns its patch; JSON null if it has none. Throws if it refuses the request. */
-    private JsonElement ask(JsonObject webhook, JsonObject object, JsonObject old) {
+    private JsonElement ask(JsonObject webhook, JsonObject review) {
         String name = Json.string(webhook, "name");
         JsonObject response;
         try {
-            if (!Json.array(webhook, "matchConditions").isEmpty()) {
-                throw new IOException("this API server does not support matchConditions");
+            if (!conditionsHold(webhook, review)) {
+                return JsonNull.INSTANCE;
             }
-            JsonObject review = review(object, old);
             String answer =
                     request.orElseThrow().client().get().ask(Json.object(webhook, "clientConfig"), review.toString());
             response = response(answer, Json.string(Json.object(review, "request"), "uid"));
@@ -173,6 +196,17 @@ final class Admission {
             throw ApiError.denied(name, Json.object(response, "status"));
         }
         return patch(name, response);
+    }
+
+    private static boolean conditionsHold(JsonObject webhook, JsonObject review) throws IOException {
+        List<String> expressions = Json.array(webhook, "matchConditions").asList().stream()
+                .map(condition -> Json.string(condition.getAsJsonObject(), "expression"))
+                .toList();
+        try {
+            return expressions.isEmpty() || MatchConditions.hold(expressions, Json.object(review, "request"));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private static JsonObject response(String answer, String uid) throws IOException, Json.MalformedException {
@@ -199,7 +233,7 @@ final class Admission {
         }
     }
 
-    private JsonObject review(JsonObject object, JsonObject old) {
+    private JsonObject review(JsonObject object, JsonObject old, String version) {
         Request its = request.orElseThrow();
         Call call = its.call();
         ServedKind kind = its.kind();
@@ -207,12 +241,10 @@ final class Admission {
         var asked = new JsonObject();
         byte[] content = (call.request() + object.toString() + old).getBytes(StandardCharsets.UTF_8);
         asked.addProperty("uid", UUID.nameUUIDFromBytes(content).toString());
-        for (String field : List.of("kind", "requestKind")) {
-            asked.add(field, type(kind, "kind", kind.kind()));
-        }
-        for (String field : List.of("resource", "requestResource")) {
-            asked.add(field, type(kind, "resource", kind.plural()));
-        }
+        asked.add("kind", type(kind, version, "kind", kind.kind()));
+        asked.add("requestKind", type(kind, kind.version(), "kind", kind.kind()));
+        asked.add("resource", type(kind, version, "resource", kind.plural()));
+        asked.add("requestResource", type(kind, kind.version(), "resource", kind.plural()));
         if (!call.subresource().isEmpty()) {
             asked.addProperty("subResource", call.subresource());
             asked.addProperty("requestSubResource", call.subresource());
@@ -236,10 +268,10 @@ final class Admission {
         return review;
     }
 
-    private static JsonObject type(ServedKind kind, String field, String name) {
+    private static JsonObject type(ServedKind kind, String version, String field, String name) {
         var type = new JsonObject();
         type.addProperty("group", kind.group());
-        type.addProperty("version", kind.version());
+        type.addProperty("version", version);
         type.addProperty(field, name);
         return type;
     }

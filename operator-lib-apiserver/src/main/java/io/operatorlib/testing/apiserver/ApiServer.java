@@ -1,6 +1,7 @@
 package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
@@ -37,7 +38,7 @@ public final class ApiServer {
     private final Rbac rbac;
     private final Verbs verbs;
     private final RequestLog log = new RequestLog();
-    private volatile Webhooks webhooks = Webhooks.NONE;
+    private final InProcessWebhooks webhooks = new InProcessWebhooks();
     private final Map<String, Subresource> subresources = new ConcurrentHashMap<>();
     private volatile @Nullable PodConnections connections;
 
@@ -195,7 +196,15 @@ public final class ApiServer {
 
     /** Sets the client that calls webhooks. */
     public void webhooks(Webhooks caller) {
-        webhooks = caller;
+        webhooks.others(caller);
+    }
+
+    /**
+     * Installs an admission webhook for all namespaces, which this server calls directly, without a network or certificates.
+     * For simulations, in which operators serve no webhooks.
+     */
+    public void admission(AdmissionWebhook<?> webhook) {
+        webhooks.install(as(Caller.ADMIN), webhook);
     }
 
     /** Sets the handler of {@code exec} and {@code portforward}. */

@@ -40,8 +40,9 @@ import java.util.function.Predicate;
  * <h2>Limits</h2>
  *
  * <p>A fault applies to what arrives after it has begun: an event on its way may still pass. Watches are passed on in
- * JSON. Connections that leave HTTP ({@code exec}, {@code attach}, {@code portforward}) are refused with 501. The past of
- * a real server cannot be shown: {@link ApiFault.OldView} is refused.
+ * JSON, over HTTP or a WebSocket. Other upgrades ({@code exec}, {@code attach}, {@code portforward}) are refused with 501.
+ * {@link ApiFault.OldView} affects lists with {@code resourceVersion=0} and the watches that continue them; the API server
+ * must not have compacted the revision. Rules see a protobuf body as ISO 8859-1 text, one character for each byte.
  */
 public final class ApiProxy implements AutoCloseable {
     private final Rules rules = new Rules();
@@ -114,11 +115,7 @@ public final class ApiProxy implements AutoCloseable {
 
     // ---- for the test ----
 
-    /**
-     * Lays a fault between the API server and everybody, until it is ended; watches that are open meet it, too.
-     *
-     * @throws IllegalArgumentException for a fault that a real server cannot be given
-     */
+    /** Injects a fault into all requests and open watches, until it is ended. */
     public void begin(ApiFault fault) {
         on(any -> true).inject(fault);
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import okhttp3.Response;
 import okhttp3.ResponseBody;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ final class Passage {
     private final Scheduler scheduler;
     private final HttpExchange exchange;
     private final HttpRequest http;
+    private int status;
 
     Passage(Rules rules, Upstream server, Scheduler scheduler, HttpExchange exchange) {
         this.rules = rules;
@@ -55,8 +57,13 @@ final class Passage {
         try {
             if (!own && http.header("authorization").isEmpty()) {
                 reply(new ApiFault.Refuse(any -> true, 401, "Unauthorized", "Unauthorized", Duration.ZERO).response());
-            } else if (http.header("upgrade").isPresent()) {
-                reply(new ApiFault.Refuse(any -> true, 501, "NotImplemented", "no way past a proxy", Duration.ZERO)
+            } else if (http.header("upgrade").isPresent() && !call().verb().equals("watch")) {
+                reply(new ApiFault.Refuse(
+                                any -> true,
+                                501,
+                                "NotImplemented",
+                                "the proxy does not support exec, attach and port forwarding",
+                                Duration.ZERO)
                         .response());
             } else {
                 pass(call());
@@ -80,7 +87,9 @@ final class Passage {
                 http.path(),
                 http.query(),
                 http.contentType(),
-                http.text(),
+                http.contentType().endsWith("protobuf")
+                        ? new String(http.bytes(), StandardCharsets.ISO_8859_1)
+                        : http.text(),
                 ApiRequest.DEADLINE,
                 OptionalLong.empty());
         String verb = method.name().toLowerCase(Locale.ROOT);
@@ -89,6 +98,18 @@ final class Passage {
 
     private void pass(Call call) throws IOException, InterruptedException {
         List<Rule> met = rules.arrived(call);
+        try {
+            forward(call, met);
+        } finally {
+            for (Rule rule : met) {
+                if (rule.reaction() instanceof Reaction.Observe observe) {
+                    observe.observer().accept(call, status);
+                }
+            }
+        }
+    }
+
+    private void forward(Call call, List<Rule> met) throws IOException, InterruptedException {
         if (!arrives(call, met)) {
             return;
         }
@@ -96,11 +117,30 @@ final class Passage {
             new PassedWatch(rules, server, scheduler, exchange).pass(call, met);
             return;
         }
-        try (Response response = server.send(http)) {
+        try (Response response = server.send(inView(call, met))) {
+            status = response.code();
             if (leaves(call, met, response)) {
                 passBack(response);
             }
         }
+    }
+
+    /** Under {@link ApiFault.OldView}, turns a list that accepts any state into a list at the old revision. */
+    private HttpRequest inView(Call call, List<Rule> met) {
+        if (!call.verb().equals("list") || !"0".equals(http.query().get("resourceVersion"))) {
+            return http;
+        }
+        for (Rule rule : met) {
+            if (rule.reaction() instanceof Reaction.Meet meet && meet.fault() instanceof ApiFault.OldView old) {
+                var query = new TreeMap<>(http.query());
+                query.put("resourceVersion", Long.toString(old.revision()));
+                query.put("resourceVersionMatch", "Exact");
+                var repeated = new TreeMap<String, List<String>>();
+                query.forEach((name, value) -> repeated.put(name, List.of(value)));
+                return new HttpRequest(http.method(), http.path(), query, repeated, http.headers(), http.body());
+            }
+        }
+        return http;
     }
 
     /** Tells whether the request goes on to the API server. */
@@ -108,6 +148,9 @@ final class Passage {
         for (Rule rule : met) {
             if (rule.afterArrival()) {
                 continue;
+            }
+            if (rule.reaction() instanceof Reaction.Before before) {
+                before.hook().accept(call);
             }
             if (rule.reaction() instanceof Reaction.Crash crash) {
                 crash.kill().run();
@@ -157,6 +200,7 @@ final class Passage {
     }
 
     private void reply(ApiResponse refusal) throws IOException {
+        status = refusal.status();
         refusal.headers().forEach((name, value) -> {
             if (!NOT_PASSED_ON.contains(name)) {
                 exchange.header(name, value);

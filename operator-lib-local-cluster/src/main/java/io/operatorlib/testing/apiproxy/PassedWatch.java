@@ -7,8 +7,8 @@ import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.http.HttpExchange;
+import io.operatorlib.testing.apiserver.http.WatchReply;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ final class PassedWatch {
                 exchange.reply(watch.status(), JSON, watch.refusal().getBytes(StandardCharsets.UTF_8));
                 return;
             }
-            OutputStream out = exchange.stream(200, JSON);
+            WatchReply out = WatchReply.of(exchange);
             ApiWatch.Next next = new ApiWatch.Idle();
             while (true) {
                 if (next instanceof ApiWatch.Idle) {
@@ -73,12 +73,12 @@ final class PassedWatch {
                     return;
                 }
                 if (say instanceof Say.Cut || (next instanceof ApiWatch.Ended && !(say instanceof Say.Hold))) {
-                    out.close();
+                    out.end();
                     return;
                 }
                 if (say instanceof Say.Fail fail) {
                     write(error(fail.why()), out);
-                    out.close();
+                    out.end();
                     return;
                 }
                 if (say instanceof Say.Pass pass && next instanceof ApiWatch.Line line) {
@@ -86,7 +86,7 @@ final class PassedWatch {
                     write(line.json(), out);
                     passed += isOfAnObject(line) ? 1 : 0;
                     next = new ApiWatch.Idle();
-                } else if (exchange.clientGone()) {
+                } else if (out.gone()) {
                     return;
                 } else if (say instanceof Say.Hold) {
                     scheduler.sleep(Passage.LOOK);
@@ -106,6 +106,9 @@ final class PassedWatch {
                 return new Say.Cut();
             } else if (now.fault() instanceof ApiFault.FreezeWatches) {
                 held = true;
+            } else if (now.fault() instanceof ApiFault.OldView old) {
+                held |= Long.toString(old.revision())
+                        .equals(call.request().query().get("resourceVersion"));
             } else if (now.fault() instanceof ApiFault.SkipEvents) {
                 held = true;
                 skipped = true;
@@ -136,8 +139,8 @@ final class PassedWatch {
         return event.toString();
     }
 
-    private static void write(String line, OutputStream out) throws IOException {
-        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    private static void write(String line, WatchReply out) throws IOException {
+        out.send(line);
         out.flush();
     }
 }

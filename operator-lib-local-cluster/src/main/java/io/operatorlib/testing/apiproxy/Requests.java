@@ -5,6 +5,7 @@ import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.apiproxy.Rule.Reaction;
 import io.operatorlib.testing.apiserver.Call;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /** Requests that pass through a proxy, to which something is to happen: all that fit, or the n-th of them. */
@@ -51,13 +52,9 @@ public final class Requests {
      * <pre>{@code
      * Rule lost = proxy.onWrites().nth(2).inject(ApiFault.LoseReplies.ofWrites());
      * }</pre>
-     *
-     * @throws IllegalArgumentException if the fault cannot happen to a real API server
      */
     public Rule inject(ApiFault fault) {
-        if (fault instanceof ApiFault.OldView) {
-            throw new IllegalArgumentException("a real API server cannot be taken back in time: " + fault);
-        }
+
         return add(new Reaction.Meet(fault));
     }
 
@@ -92,6 +89,19 @@ public final class Requests {
     /** Calls a hook when the API server has accepted the requests, before any part of the reply leaves. */
     public Rule then(Consumer<Call> hook) {
         return add(new Reaction.Then(hook));
+    }
+
+    /** Calls a hook before the requests are passed on to the API server. */
+    public Rule before(Consumer<Call> hook) {
+        return add(new Reaction.Before(hook));
+    }
+
+    /**
+     * Calls an observer when a request has ended. It gets the HTTP status of the API server or of an injected refusal,
+     * even if the reply was lost. The status is 0 for a request that got neither, and for a watch that was passed on.
+     */
+    public Rule observe(ObjIntConsumer<Call> observer) {
+        return add(new Reaction.Observe(observer));
     }
 
     private Rule add(Reaction reaction) {

@@ -4,6 +4,7 @@ import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.apiserver.Call;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /** What happens to certain requests that pass through a proxy, until it is ended. Safe for use by many threads. */
@@ -18,6 +19,12 @@ public final class Rule {
 
         /** Its sender is killed. */
         record Crash(CrashPoint.Moment moment, Runnable kill) implements Reaction {}
+
+        /** A hook runs before the request is passed on. */
+        record Before(Consumer<Call> hook) implements Reaction {}
+
+        /** An observer is called when the request has ended. */
+        record Observe(ObjIntConsumer<Call> observer) implements Reaction {}
 
         /** Something is done before its reply leaves. */
         record Then(Consumer<Call> hook) implements Reaction {}

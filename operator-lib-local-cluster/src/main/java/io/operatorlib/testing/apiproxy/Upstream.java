@@ -53,7 +53,8 @@ final class Upstream implements AutoCloseable {
             "host",
             "keep-alive",
             "te",
-            "transfer-encoding");
+            "transfer-encoding",
+            "upgrade");
 
     private final ApiClient credentials;
     private final OkHttpClient trusted;
@@ -126,7 +127,7 @@ final class Upstream implements AutoCloseable {
         request.repeated().forEach((name, values) -> values.forEach(value -> url.addQueryParameter(name, value)));
         var built = new Request.Builder().url(url.build()).method(request.method(), body(request));
         request.headers().forEach((name, values) -> {
-            if (!NOT_PASSED_ON.contains(name)) {
+            if (!NOT_PASSED_ON.contains(name) && !name.startsWith("sec-websocket-")) {
                 values.forEach(value -> built.addHeader(name, value));
             }
         });

@@ -22,16 +22,20 @@ final class FirstObjects {
 
     private final KubeClient client;
 
-    FirstObjects(KubeApi door) {
-        this.client = new KubeClient(door);
+    FirstObjects(KubeApi kubeApi) {
+        this.client = new KubeClient(kubeApi);
     }
 
-    void create(String node, Instant now) {
+    void createStorageClass() {
         create(BuiltInKinds.of(V1StorageClass.class), """
                 {"metadata": {"name": "%s",
                     "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}},
                  "provisioner": "%s", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}
                 """.formatted(STORAGE_CLASS, PROVISIONER));
+    }
+
+    void create(String node, Instant now) {
+        createStorageClass();
         create(BuiltInKinds.of(V1Node.class), """
                 {"metadata": {"name": "%1$s",
                     "labels": {"kubernetes.io/hostname": "%1$s", "kubernetes.io/os": "linux"}},

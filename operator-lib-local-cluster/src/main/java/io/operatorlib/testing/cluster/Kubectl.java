@@ -19,13 +19,13 @@ import java.util.stream.Stream;
  * @param folder where commands run and kubectl keeps what it remembers
  */
 public record Kubectl(Path program, Path kubeconfig, Path folder) {
-    /** No command should take longer, unless it is told to wait. */
+    /** No command should take longer, unless it is one that waits. */
     private static final Duration LONGEST = Duration.ofSeconds(100);
 
     private static final String PATH = System.getenv().getOrDefault("PATH", "");
 
     /**
-     * What a command said and how it ended.
+     * The output and the exit code of a command.
      *
      * @param text what it wrote, standard error after standard output
      */

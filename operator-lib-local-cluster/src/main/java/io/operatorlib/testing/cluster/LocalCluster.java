@@ -10,8 +10,6 @@ import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.cluster.process.PodLogs;
-import io.operatorlib.testing.cluster.process.PodProcesses;
 import io.operatorlib.testing.network.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,23 +36,22 @@ public final class LocalCluster implements AutoCloseable {
 
     private final LocalClusterOptions options;
     private final ApiServer server;
-    private final ApiServerHttps face;
+    private final ApiServerHttps https;
     private final LocalNode node;
 
     private LocalCluster(LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler) {
         this.options = options;
         this.server = ApiServer.create(scheduler);
-        this.face = ApiServerHttps.start(
+        this.https = ApiServerHttps.start(
                 server,
                 scheduler,
                 new ApiServerHttps.Listen(
                         InetAddress.getLoopbackAddress(),
                         options.port(),
                         List.of("kubernetes.default.svc", "kubernetes.default.svc.cluster.local")));
-        face.writeKubeconfig(kubeconfig());
+        https.writeKubeconfig(kubeconfig());
         this.node = node(pods, scheduler);
-        server.subresource("pods", "log", new PodLogs(node.runtime(), scheduler));
-        server.connections(new PodProcesses(node.runtime()));
+        node.runtime().serveAt(server);
     }
 
     private LocalNode node(Optional<AddressPool.Range> pods, Scheduler scheduler) {
@@ -63,14 +60,14 @@ public final class LocalCluster implements AutoCloseable {
                     options,
                     pods,
                     scheduler,
-                    new LocalNode.Doors(
+                    new LocalNode.Clients(
                             server.as(new Caller("system:kube-controller-manager", List.of(Caller.MASTERS))),
                             server.as(new Caller("system:node:" + NODE, List.of("system:nodes", Caller.MASTERS))),
                             Optional.of(new KubeletSettings.ApiAccess(
-                                    InetAddress.getLoopbackAddress().getHostAddress(), face.port(), face.caPem())),
-                            this::kinds));
+                                    InetAddress.getLoopbackAddress().getHostAddress(), https.port(), https.caPem())),
+                            () -> kinds(server)));
         } catch (RuntimeException e) {
-            face.close();
+            https.close();
             throw e;
         }
     }
@@ -78,7 +75,7 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Starts a cluster; returns when its API server can be reached.
      *
-     * @throws IllegalStateException if this machine cannot run pods, saying what is missing
+     * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
      */
     public static LocalCluster start(LocalClusterOptions options) {
         return start(options, Optional.empty());
@@ -89,7 +86,7 @@ public final class LocalCluster implements AutoCloseable {
      * its own, preferably in a network namespace: {@code ip -6 route add local fd00:10:244::/47 dev lo}, and
      * {@code sysctl net.ipv6.ip_nonlocal_bind=1}.
      *
-     * @throws IllegalStateException if this machine cannot run pods, saying what is missing
+     * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
      */
     public static LocalCluster start(LocalClusterOptions options, AddressPool.Range pods) {
         return start(options, Optional.of(pods));
@@ -104,7 +101,8 @@ public final class LocalCluster implements AutoCloseable {
         return new LocalCluster(options, pods, new RealScheduler());
     }
 
-    private List<KindRef> kinds() {
+    /** The kinds whose objects the garbage collector watches. */
+    static List<KindRef> kinds(ApiServer server) {
         return server.served().stream()
                 .filter(kind -> !QUESTIONS.contains(kind.group()))
                 // at other versions a webhook may be needed, which may be gone: in the namespace that is to be deleted
@@ -120,20 +118,20 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Where the API server is reached. */
     public String url() {
-        return face.url();
+        return https.url();
     }
 
-    /** The in-process door of a user who may do everything. */
+    /** An in-process client with all permissions. */
     public KubeApi admin() {
         return server.as(Caller.ADMIN);
     }
 
-    /** The API server itself: its request log, and doors for other callers. */
+    /** The API server itself: its request log, and clients for other callers. */
     public ApiServer server() {
         return server;
     }
 
-    /** Ends a pod as a node does that is short of something: it stays, as Failed, and never runs again. */
+    /** Evicts a pod, as under node pressure: it stays, as Failed, and never runs again. */
     public void evict(String namespace, String pod, String message) {
         node.evict(namespace, pod, message);
     }
@@ -142,7 +140,7 @@ public final class LocalCluster implements AutoCloseable {
     @Override
     public void close() {
         node.close();
-        face.close();
+        https.close();
         Folders.delete(kubeconfig());
     }
 }

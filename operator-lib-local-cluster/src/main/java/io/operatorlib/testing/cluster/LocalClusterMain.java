@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The local cluster as a program. It prints how kubectl reaches it, runs until it is told to end (Ctrl-C, SIGTERM), and
- * leaves neither a process nor a file behind. Besides the images that it is told of it knows {@link Busybox}.
+ * The local cluster as a program. It prints how kubectl reaches it, runs until Ctrl-C or SIGTERM, and
+ * leaves neither a process nor a file behind. Besides the images in its arguments it has {@link Busybox}.
  */
 public final class LocalClusterMain {
     private static final String USAGE = """
@@ -33,8 +33,10 @@ public final class LocalClusterMain {
               --java-image PATTERN=MAIN[@CLASSPATH]
                                                an image of a Java program; by default on the class path of this program
               --machine-image PATTERN          an image of nothing but this machine's own programs
+              --simulated-image PATTERN        an image whose containers run nothing and are ready at once;
+                                               the first matching image counts, so give '*' last
               --backoff FIRST,LONGEST          of containers that end again and again, as PT10S,PT5M
-              --log LEVEL                      what the cluster's parts say; WARN by default
+              --log LEVEL                      the level of the cluster's log; WARN by default
             """;
 
     private LocalClusterMain() {}
@@ -52,12 +54,15 @@ public final class LocalClusterMain {
             return;
         }
         var ended = new CountDownLatch(1);
-        var images = options.images().with(Busybox.in(images(options.folder())));
+        // an image of real programs needs namespaces, so add it only if it can be used
+        boolean simulated =
+                options.images().find("busybox").filter(LocalImage::isSimulated).isPresent();
+        var images = simulated ? options.images() : options.images().with(Busybox.in(images(options.folder())));
         LocalCluster cluster = LocalCluster.start(options.images(images));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             cluster.close();
             Folders.delete(images(options.folder()));
-            options.folder().toFile().delete(); // which leaves it where somebody else has a file in it
+            options.folder().toFile().delete(); // keeps a folder that has other files
             ended.countDown();
         }));
         out.println("A local cluster is up. In other terminals:");
@@ -84,6 +89,7 @@ public final class LocalClusterMain {
                 case "--image" -> images.add(programs(value));
                 case "--java-image" -> images.add(java(value));
                 case "--machine-image" -> images.add(LocalImage.machine(value));
+                case "--simulated-image" -> images.add(LocalImage.simulated(value));
                 case "--backoff" -> backoff = durations(value);
                 case "--log" -> RootLogLevel.set(value);
                 default -> throw new IllegalArgumentException("no such option: " + arguments.get(i));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a {@link LocalCluster} is told once.
+ * The settings of a {@link LocalCluster}.
  *
  * @param folder where everything is kept: made where it is not there, emptied of what the cluster put there at its end
  * @param images what pods can be made of

@@ -14,7 +14,6 @@ import io.operatorlib.testing.cluster.kubelet.KubeletSettings.ApiAccess;
 import io.operatorlib.testing.cluster.kubelet.Routes;
 import io.operatorlib.testing.cluster.process.Disks;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.cluster.process.ProcessRuntime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,65 +24,68 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * All of a cluster of one node but its API server, which may be anybody's: the controllers that a cluster has, and a
+ * A cluster of one node without its API server, which can be any: the built-in controllers, and a
  * kubelet that runs pods as processes of this machine. Closing it ends every process and deletes what it has kept; what it
  * has made at the API server stays.
  */
 public final class LocalNode implements AutoCloseable {
     /** How long parts of the cluster get to end; what has not ended by then ends with the program. */
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private final LocalClusterOptions options;
     private final LoopbackRange addresses;
     private final Disks disks;
-    private final ProcessRuntime runtime;
+    private final NodeRuntime runtime;
     private final Kubelet kubelet;
     private final Scheduler.Task kubeletTask;
     private final ClusterControllers controllers;
 
     /**
-     * The ways to the API server.
+     * The clients of the API server.
      *
      * @param controllers the controllers'
      * @param kubelet the kubelet's
      * @param pods the pods'; empty for none: they have no service account's files then
      * @param kinds those whose objects are collected when their owners are gone, and go with their namespaces
      */
-    record Doors(KubeApi controllers, KubeApi kubelet, Optional<ApiAccess> pods, Supplier<List<KindRef>> kinds) {}
+    record Clients(KubeApi controllers, KubeApi kubelet, Optional<ApiAccess> pods, Supplier<List<KindRef>> kinds) {}
 
-    private LocalNode(LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Doors doors) {
+    private LocalNode(
+            LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Clients clients) {
         this.options = options;
         this.disks = options.sizedVolumes() ? Disks.sized() : Disks.unlimited();
-        this.runtime = new ProcessRuntime(options.folder(), options.images(), disks);
-        this.addresses = LoopbackRange.take();
-        new FirstObjects(doors.controllers()).create(LocalCluster.NODE, scheduler.now());
+        this.runtime = new NodeRuntime(options, disks, scheduler);
+        this.addresses = runtime.runsProcesses() || options.between().isPresent()
+                ? LoopbackRange.take()
+                : LoopbackRange.shared();
+        new FirstObjects(clients.controllers()).create(LocalCluster.NODE, scheduler.now());
         this.controllers = ClusterControllers.start(
-                doors.controllers(),
+                clients.controllers(),
                 scheduler,
                 new ClusterControllers.Surroundings(
-                        doors.kinds(),
+                        clients.kinds(),
                         FirstObjects.PROVISIONER,
                         volumes(),
                         disks::delete,
-                        doors.pods().map(ApiAccess::caPem).orElse("")));
+                        clients.pods().map(ApiAccess::caPem).orElse("")));
         var settings = KubeletSettings.ofNode(LocalCluster.NODE)
                 .pool(pods.orElse(addresses.pods()))
                 .routes(options.between()
-                        .<Routes>map(between -> new ProxiedRoutes(between, addresses.ways()))
+                        .<Routes>map(between -> new ProxiedRoutes(between, addresses.proxies()))
                         .orElse(Routes.DIRECT))
                 .backoff(options.backoff(), options.maxBackoff());
         this.kubelet = new Kubelet(
-                doors.kubelet(),
+                clients.kubelet(),
                 scheduler,
                 runtime,
-                doors.pods().map(settings::api).orElse(settings));
+                clients.pods().map(settings::api).orElse(settings));
         this.kubeletTask = scheduler.fork("kubelet", this::runKubelet);
     }
 
     /** @param pods the addresses of pods; empty for loopback addresses that are free */
     static LocalNode start(
-            LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Doors doors) {
-        return new LocalNode(options, pods, scheduler, doors);
+            LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Clients clients) {
+        return new LocalNode(options, pods, scheduler, clients);
     }
 
     /**
@@ -91,10 +93,10 @@ public final class LocalNode implements AutoCloseable {
      * no files of a service account. Addresses of pods are loopback addresses, which no kube-apiserver takes for a
      * Service's: names of pods are resolved, and webhooks behind Services are not reached.
      *
-     * @param kubeconfig of somebody who may do everything there
+     * @param kubeconfig of a user with all permissions
      * @param options the port is of no account
      * @param kinds those whose objects are collected when their owners are gone, and go with their namespaces
-     * @throws IllegalStateException if this machine cannot run pods, saying what is missing
+     * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
      */
     public static LocalNode join(Path kubeconfig, LocalClusterOptions options, List<KindRef> kinds) {
         try {
@@ -102,9 +104,12 @@ public final class LocalNode implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make the node's folder " + options.folder(), e);
         }
-        KubeApi door = KubeApis.fromKubeconfig(kubeconfig);
+        KubeApi kubeApi = KubeApis.fromKubeconfig(kubeconfig);
         return new LocalNode(
-                options, Optional.empty(), new RealScheduler(), new Doors(door, door, Optional.empty(), () -> kinds));
+                options,
+                Optional.empty(),
+                new RealScheduler(),
+                new Clients(kubeApi, kubeApi, Optional.empty(), () -> kinds));
     }
 
     private void runKubelet() {
@@ -119,11 +124,11 @@ public final class LocalNode implements AutoCloseable {
         return options.folder().resolve("volumes").toAbsolutePath();
     }
 
-    ProcessRuntime runtime() {
+    NodeRuntime runtime() {
         return runtime;
     }
 
-    /** Ends a pod as a node does that is short of something: it stays, as Failed, and never runs again. */
+    /** Evicts a pod, as under node pressure: it stays, as Failed, and never runs again. */
     public void evict(String namespace, String pod, String message) {
         kubelet.evict(new ResourceKey(namespace, pod), message);
     }
@@ -132,8 +137,8 @@ public final class LocalNode implements AutoCloseable {
     public void close() {
         kubelet.stop();
         try {
-            controllers.stop(FAREWELL);
-            kubeletTask.join(FAREWELL);
+            controllers.stop(STOP_TIMEOUT);
+            kubeletTask.join(STOP_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

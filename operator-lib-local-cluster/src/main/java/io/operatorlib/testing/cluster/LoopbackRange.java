@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,7 +12,7 @@ import java.net.ServerSocket;
  * it, and given back when this program ends, however it ends.
  */
 final class LoopbackRange implements AutoCloseable {
-    /** The ranges are 127.128.0.0/16 to 127.191.0.0/16: who writes loopback addresses by hand begins at the low end. */
+    /** The ranges are 127.128.0.0/16 to 127.191.0.0/16, because other programs tend to use low addresses. */
     private static final int FIRST = 128;
 
     private static final int LAST = 191;
@@ -20,14 +21,19 @@ final class LoopbackRange implements AutoCloseable {
     private static final int PORT = 10250;
 
     private final AddressPool.Range pods;
-    private final AddressPool.Range ways;
-    private final ServerSocket taken;
+    private final AddressPool.Range proxies;
+    private final Closeable taken;
 
-    private LoopbackRange(String prefix, ServerSocket taken) {
+    private LoopbackRange(String prefix, Closeable taken) {
         // the addresses from x.64.0 on are those of localhost in the pods
         this.pods = AddressPool.Range.parse(prefix + ".0.0/18");
-        this.ways = AddressPool.Range.parse(prefix + ".128.0/18");
+        this.proxies = AddressPool.Range.parse(prefix + ".128.0/18");
         this.taken = taken;
+    }
+
+    /** The range of all clusters whose pods listen nowhere. It needs no socket. */
+    static LoopbackRange shared() {
+        return new LoopbackRange("127." + (LAST + 1), () -> {});
     }
 
     /**
@@ -58,8 +64,8 @@ final class LoopbackRange implements AutoCloseable {
     }
 
     /** For what is put in between pods. */
-    AddressPool.Range ways() {
-        return ways;
+    AddressPool.Range proxies() {
+        return proxies;
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Leads each pod to each other of its namespace through ways of a proxy, opened when they are first asked for. Used by one
+ * Connects the pods of a namespace through routes of a proxy, which are opened on demand. Used by one
  * thread, the kubelet's.
  */
 final class ProxiedRoutes implements Routes {
@@ -33,7 +33,7 @@ final class ProxiedRoutes implements Routes {
     @Override
     public String toPod(ResourceKey from, ResourceKey to, String address) {
         if (!from.namespace().equals(to.namespace())) {
-            return address; // there would be more ways than sockets, and hardly anybody goes there
+            return address; // routes between namespaces are rarely used, and would need too many sockets
         }
         return pods.computeIfAbsent(new Pair(from, to), pair -> {
             String own = addresses.of(pair.toString());
@@ -49,7 +49,7 @@ final class ProxiedRoutes implements Routes {
         });
     }
 
-    /** At the address of the API server itself, for which its certificate is. */
+    /** Uses the API server's own address, for which its certificate is valid. */
     @Override
     public ApiAccess toApi(ResourceKey from, ApiAccess direct) {
         return api.computeIfAbsent(from, pod -> {

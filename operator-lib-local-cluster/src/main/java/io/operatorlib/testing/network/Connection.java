@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection that was made through a {@link Way}, and the one that was made for it to whom it leads. Used by one thread. */
+/** A client's connection to a {@link Route}, and the proxy's connection to the target. Used by one thread. */
 final class Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    private final Way way;
-    private final SocketChannel dialler;
+    private final Route route;
+    private final SocketChannel client;
     private final Selector selector;
     private final Flow there;
     private final Flow back;
     private @Nullable SocketChannel target;
-    private boolean touched = true; // nobody has looked at it yet
+    private boolean touched = true; // a new connection is due at once
     private long due = Long.MAX_VALUE;
 
-    Connection(Way way, SocketChannel dialler, Selector selector, long seed) {
-        this.way = way;
-        this.dialler = dialler;
+    Connection(Route route, SocketChannel client, Selector selector, long seed) {
+        this.route = route;
+        this.client = client;
         this.selector = selector;
         this.there = new Flow(seed);
         this.back = new Flow(~seed);
@@ -35,11 +35,11 @@ final class Connection {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
-    Way way() {
-        return way;
+    Route route() {
+        return route;
     }
 
-    /** One of its sockets has something to say, or room. */
+    /** One of its sockets is readable or writable. */
     void touch() {
         touched = true;
     }
@@ -49,7 +49,7 @@ final class Connection {
         return touched || (due != Long.MAX_VALUE && due - now <= 0);
     }
 
-    /** When something is to be done without anybody's saying anything, as far as its last turn knew. */
+    /** When its next delayed data is due. */
     long due() {
         return due;
     }
@@ -57,24 +57,24 @@ final class Connection {
     /**
      * Does what can be done now.
      *
-     * @param out what the dialler says goes like this
-     * @param in what the dialler hears comes like this
+     * @param out the traffic from the client to the target
+     * @param in the traffic from the target to the client
      * @return whether it goes on
      */
     boolean turn(long now, Traffic out, Traffic in) {
         touched = false;
         try {
-            if (dialler.isBlocking()) {
-                prepare(dialler);
+            if (client.isBlocking()) {
+                prepare(client);
             }
-            there.readFrom(dialler, now, out);
+            there.readFrom(client, now, out);
             if (target == null && there.ended()) {
-                return end(false); // it has given up, and nobody else has heard of it
+                return end(false); // the client gave up before the target was connected
             }
             if (target == null && !out.cut() && !in.cut()) {
                 target = SocketChannel.open();
                 prepare(target);
-                target.connect(way.target());
+                target.connect(route.target());
             }
             if (target != null && target.finishConnect()) {
                 back.readFrom(target, now, in);
@@ -87,7 +87,7 @@ final class Connection {
             due = next(out, in);
             return true;
         } catch (IOException e) {
-            LOG.trace("a connection broke way={} problem={}", way, e.toString());
+            LOG.trace("a connection broke route={} problem={}", route, e.toString());
             return end(true);
         }
     }
@@ -97,12 +97,12 @@ final class Connection {
             there.writeTo(listener, now);
         }
         if (!in.cut()) {
-            back.writeTo(dialler, now);
+            back.writeTo(client, now);
         }
     }
 
     private void registerChannels(Traffic out, Traffic in) throws IOException {
-        register(dialler, there.takes(), back.blocked() && !in.cut());
+        register(client, there.takes(), back.blocked() && !in.cut());
         if (target != null) {
             if (target.isConnected()) {
                 register(target, back.takes(), there.blocked() && !out.cut());
@@ -128,7 +128,7 @@ final class Connection {
      * @param abruptly whether both sides see that it broke
      */
     boolean end(boolean abruptly) {
-        end(dialler, abruptly);
+        end(client, abruptly);
         if (target != null) {
             end(target, abruptly);
         }

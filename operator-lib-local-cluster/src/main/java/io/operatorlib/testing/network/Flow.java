@@ -40,12 +40,12 @@ final class Flow {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Whether more may be said. */
+    /** Whether there is room for more data. */
     boolean takes() {
         return !ended && !over && waiting < ROOM;
     }
 
-    /** Whether the speaker has said all, or is gone. */
+    /** Whether the sender has closed its side, or is gone. */
     boolean ended() {
         return ended;
     }
@@ -66,9 +66,9 @@ final class Flow {
         return next == null || blocked ? Long.MAX_VALUE : next.due();
     }
 
-    void readFrom(SocketChannel speaker, long now, Traffic traffic) {
+    void readFrom(SocketChannel sender, long now, Traffic traffic) {
         int read = 0;
-        while (takes() && (read = read(speaker)) > 0) {
+        while (takes() && (read = read(sender)) > 0) {
             var bytes = ByteBuffer.allocate(read).put(scratch.flip()).flip();
             waiting += read;
             send(bytes, now, traffic);
@@ -79,16 +79,16 @@ final class Flow {
         }
     }
 
-    private int read(SocketChannel speaker) {
+    private int read(SocketChannel sender) {
         try {
-            return speaker.read(scratch.clear());
+            return sender.read(scratch.clear());
         } catch (IOException e) {
             broken = true;
             return -1;
         }
     }
 
-    /** Sends off; tells when it arrives. */
+    /** Returns when a piece that is sent now arrives. */
     long send(ByteBuffer bytes, long now, Traffic traffic) {
         long takes = traffic.delay().toNanos();
         if (!traffic.jitter().isZero()) {
@@ -103,9 +103,9 @@ final class Flow {
     }
 
     /**
-     * Lets arrive what is due.
+     * Delivers the data that is due.
      *
-     * @throws IOException if the speaker's connection broke, which the receiver is to notice
+     * @throws IOException if the sender's connection broke, which the receiver is to notice
      */
     void writeTo(SocketChannel receiver, long now) throws IOException {
         blocked = false;
@@ -114,7 +114,7 @@ final class Flow {
                 over = true;
                 pieces.clear();
                 if (broken) {
-                    throw new IOException("the connection of the speaker broke");
+                    throw new IOException("the connection of the sender broke");
                 }
                 shutDown(receiver);
             } else if (written(next.bytes(), receiver)) {
@@ -129,7 +129,7 @@ final class Flow {
             blocked = bytes.hasRemaining();
             return !blocked;
         } catch (IOException e) {
-            discard(); // the receiver is gone, which it says itself, in the other direction
+            discard(); // the receiver is gone; the flow in the other direction reports that
             return false;
         }
     }

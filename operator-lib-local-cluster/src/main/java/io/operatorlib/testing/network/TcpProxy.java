@@ -32,38 +32,38 @@ import org.slf4j.LoggerFactory;
  * <h2>Flow</h2>
  *
  * <pre>
- *  dialler ─▶ way ─┬─ what it says: kept while cut, due after its delay ─▶ target
- *                  └─ what it hears: the same, in the other direction  ◀─┘
+ *  client ─▶ route ─┬─ requests: kept while cut, due after their delay ─▶ target
+ *                   └─ replies: the same, in the other direction       ◀─┘
  * </pre>
  *
  * <h2>Guarantees</h2>
  *
  * <ul>
  *   <li>When a method that changes traffic has returned, nothing passes that it forbids.
- *   <li>Bytes arrive in their order, none is lost and none arrives twice; an end and a break arrive like what was said last.
- *   <li>A connection is made to the target only while neither direction is cut, as it takes both to greet.
- *   <li>The seed and how many connections a way had before decide, piece by piece, what chance decides.
+ *   <li>Bytes arrive in order, and exactly once. A close or a reset is delayed like data.
+ *   <li>The target is connected only while neither direction is cut, because a handshake needs both.
+ *   <li>Random delays and losses depend only on the seed, and on the number of the connection and of the piece.
  * </ul>
  *
  * <h2>Limits</h2>
  *
  * <p>The kernel accepts a connection before this proxy sees it: a client that connects while the route is cut, or where no
- * program listens, is connected first, and then gets no data, or is disconnected. Pieces are as large as they come from the sockets. {@value #MAX_WAYS} ways,
+ * program listens, is connected first, and then gets no data, or is disconnected. Pieces are as large as they come from the sockets. {@value #MAX_ROUTES} routes,
  * {@value #MAX_CONNECTIONS} connections; one more is broken off at once. UDP passes by.
  */
 public final class TcpProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TcpProxy.class);
 
     /** Ten programs that each reach the nine others at two ports, and then some. */
-    static final int MAX_WAYS = 512;
+    static final int MAX_ROUTES = 512;
 
     /** Ten clusters with four members each; two sockets for each, of the 4,096 that any JVM may have. */
     static final int MAX_CONNECTIONS = 1_000;
 
-    /** All may dial at once. */
+    /** All clients may connect at once. */
     private static final int BACKLOG = MAX_CONNECTIONS;
 
-    private static final Duration FAREWELL = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final long seed;
     private final Scheduler scheduler = new RealScheduler();
@@ -71,10 +71,10 @@ public final class TcpProxy implements AutoCloseable {
     private final Scheduler.Task loop;
 
     // all below is touched with this object's lock only; nothing that is done with it waits
-    private final List<Way> ways = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<String, Integer> dialled = new HashMap<>();
-    private final Map<Pair, Traffic> spoiled = new HashMap<>();
+    private final Map<Pair, Traffic> faults = new HashMap<>();
     private final Set<String> isolated = new HashSet<>();
     private boolean changed;
 
@@ -87,9 +87,9 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /**
-     * Begins without a way.
+     * Starts a proxy without routes.
      *
-     * @param seed decides what chance decides
+     * @param seed for random delays and losses
      */
     public static TcpProxy start(long seed) {
         try {
@@ -99,36 +99,36 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    // ---- ways ----
+    // ---- routes ----
 
     /**
-     * Opens a way.
+     * Opens a route.
      *
-     * @param from who dials
-     * @param to whom they reach
-     * @param listen where they dial; port 0 for any free one
-     * @param target where whom they reach listens
-     * @return where they dial
+     * @param from the name of the client
+     * @param to the name of the server
+     * @param listen where the proxy listens; port 0 for any free one
+     * @param target where the server listens
+     * @return the address to which the client connects
      * @throws UncheckedIOException if it cannot listen there
-     * @throws IllegalStateException if there are {@value #MAX_WAYS} ways already
+     * @throws IllegalStateException if there are {@value #MAX_ROUTES} routes already
      */
     public synchronized InetSocketAddress open(
             String from, String to, InetSocketAddress listen, InetSocketAddress target) {
-        if (ways.size() >= MAX_WAYS) {
-            throw new IllegalStateException("there are " + MAX_WAYS + " ways already");
+        if (routes.size() >= MAX_ROUTES) {
+            throw new IllegalStateException("there are " + MAX_ROUTES + " routes already");
         }
         try {
-            var door = ServerSocketChannel.open();
+            var listener = ServerSocketChannel.open();
             try {
-                door.bind(listen, BACKLOG);
-                door.configureBlocking(false);
-                var way = new Way(from, to, door, target);
-                door.register(selector, SelectionKey.OP_ACCEPT, way);
-                ways.add(way);
+                listener.bind(listen, BACKLOG);
+                listener.configureBlocking(false);
+                var route = new Route(from, to, listener, target);
+                listener.register(selector, SelectionKey.OP_ACCEPT, route);
+                routes.add(route);
                 selector.wakeup();
-                return way.address();
+                return route.address();
             } catch (IOException e) {
-                door.close();
+                listener.close();
                 throw e;
             }
         } catch (IOException e) {
@@ -136,15 +136,15 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** Closes all ways from and to a party that is no more; what was said of its traffic holds for the next of that name. */
+    /** Closes all routes from and to a party. Its faults remain, and apply to the next party with that name. */
     public synchronized void forget(String party) {
-        for (Way way : List.copyOf(ways)) {
-            if (way.of(party)) {
-                close(way);
-                ways.remove(way);
+        for (Route route : List.copyOf(routes)) {
+            if (route.of(party)) {
+                close(route);
+                routes.remove(route);
             }
         }
-        reset(connection -> connection.way().of(party));
+        reset(connection -> connection.route().of(party));
     }
 
     // ---- traffic ----
@@ -162,7 +162,7 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Sets the traffic from one party to another; the other direction stays as it is. */
     public synchronized void setOneWay(String sender, String receiver, Traffic traffic) {
-        spoiled.put(new Pair(sender, receiver), traffic);
+        faults.put(new Pair(sender, receiver), traffic);
         trafficChanged();
     }
 
@@ -174,17 +174,17 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Resets the open connections between two parties; both sides notice it at once. */
     public synchronized void reset(String one, String other) {
-        reset(connection -> connection.way().between(one, other));
+        reset(connection -> connection.route().between(one, other));
     }
 
-    /** Ends what was said of these two, except that one of them is isolated. */
+    /** Ends the faults between two parties, but not the isolation of either. */
     public void heal(String one, String other) {
         set(one, other, Traffic.FREE);
     }
 
     /** Lets everything pass between all. */
     public synchronized void heal() {
-        spoiled.clear();
+        faults.clear();
         isolated.clear();
         trafficChanged();
     }
@@ -224,11 +224,11 @@ public final class TcpProxy implements AutoCloseable {
         selector.wakeup();
     }
 
-    /** How what the one says to the other goes now. */
+    /** The current traffic from one party to another. */
     public synchronized Traffic traffic(String sender, String receiver) {
         return isolated.contains(sender) || isolated.contains(receiver)
                 ? Traffic.CUT
-                : spoiled.getOrDefault(new Pair(sender, receiver), Traffic.FREE);
+                : faults.getOrDefault(new Pair(sender, receiver), Traffic.FREE);
     }
 
     /** How many connections there are. */
@@ -257,9 +257,9 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /**
-     * Lets those go on for whom something is to be done: hundreds are idle at any time.
+     * Serves only the connections that are due: hundreds are idle at any time.
      *
-     * @return after how many milliseconds something is to be done; 0 for not without a reason
+     * @return the milliseconds until the next one is due; 0 if none is
      */
     private synchronized long turn() {
         if (!selector.isOpen()) {
@@ -284,56 +284,56 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     private void notice(SelectionKey key) {
-        if (key.attachment() instanceof Way way && way.door().isOpen()) {
-            accept(way);
+        if (key.attachment() instanceof Route route && route.listener().isOpen()) {
+            accept(route);
         } else if (key.attachment() instanceof Connection connection) {
             connection.touch();
         }
     }
 
     private boolean goesOn(Connection connection, long now) {
-        Way way = connection.way();
-        return connection.turn(now, traffic(way.from(), way.to()), traffic(way.to(), way.from()));
+        Route route = connection.route();
+        return connection.turn(now, traffic(route.from(), route.to()), traffic(route.to(), route.from()));
     }
 
-    private void accept(Way way) {
+    private void accept(Route route) {
         try {
-            for (SocketChannel dialler = way.door().accept();
-                    dialler != null;
-                    dialler = way.door().accept()) {
+            for (SocketChannel client = route.listener().accept();
+                    client != null;
+                    client = route.listener().accept()) {
                 if (connections.size() >= MAX_CONNECTIONS) {
-                    LOG.warn("a connection is broken off, limit reached way=\"{}\" limit={}", way, MAX_CONNECTIONS);
-                    dialler.close();
+                    LOG.warn("a connection is broken off, limit reached route=\"{}\" limit={}", route, MAX_CONNECTIONS);
+                    client.close();
                 } else {
-                    int number = dialled.merge(way.from() + " " + way.to(), 1, Integer::sum);
-                    long own = (seed * 31 + (way.from() + " " + way.to()).hashCode()) * 31 + number;
-                    connections.add(new Connection(way, dialler, selector, own));
+                    int number = dialled.merge(route.from() + " " + route.to(), 1, Integer::sum);
+                    long own = (seed * 31 + (route.from() + " " + route.to()).hashCode()) * 31 + number;
+                    connections.add(new Connection(route, client, selector, own));
                 }
             }
         } catch (IOException e) {
-            LOG.warn("a connection could not be taken way=\"{}\" problem={}", way, e.toString());
+            LOG.warn("a connection could not be taken route=\"{}\" problem={}", route, e.toString());
         }
     }
 
-    private static void close(Way way) {
+    private static void close(Route route) {
         try {
-            way.door().close();
+            route.listener().close();
         } catch (IOException e) {
-            LOG.debug("cannot stop to listen way=\"{}\" problem={}", way, e.toString());
+            LOG.debug("cannot stop to listen route=\"{}\" problem={}", route, e.toString());
         }
     }
 
-    /** Closes all ways, and ends all connections. */
+    /** Closes all routes, and ends all connections. */
     @Override
     public void close() {
         try {
             synchronized (this) {
-                ways.forEach(TcpProxy::close);
-                ways.clear();
+                routes.forEach(TcpProxy::close);
+                routes.clear();
                 reset(any -> true);
                 selector.close();
             }
-            loop.join(FAREWELL);
+            loop.join(STOP_TIMEOUT);
         } catch (IOException e) {
             throw new UncheckedIOException("a selector cannot be closed", e);
         } catch (InterruptedException e) {

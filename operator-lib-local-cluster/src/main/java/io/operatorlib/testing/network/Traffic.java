@@ -3,7 +3,7 @@ package io.operatorlib.testing.network;
 import java.time.Duration;
 
 /**
- * How what one party sends to another gets there.
+ * The network conditions from one party to another.
  *
  * @param cut whether nothing arrives; it is kept, as the sender's kernel keeps what it has to send again, and arrives when
  *     the traffic is another, even where the sender has given up by then; {@link TcpProxy#reset} loses it
@@ -13,7 +13,7 @@ import java.time.Duration;
  *     that a program sees no hole, but a pause
  */
 public record Traffic(boolean cut, Duration delay, Duration jitter, double loss) {
-    /** As on a network that is well. */
+    /** No faults. */
     public static final Traffic FREE = new Traffic(false, Duration.ZERO, Duration.ZERO, 0);
 
     /** Nothing arrives. */

@@ -4,11 +4,13 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -48,10 +50,23 @@ public final class Manifests {
         var documents = new ArrayList<JsonObject>();
         for (Object document : new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(yaml)) {
             if (document != null) {
-                documents.add(gson.toJsonTree(document).getAsJsonObject());
+                documents.add(resource(gson.toJsonTree(document), documents.size() + 1));
             }
         }
         return documents;
+    }
+
+    private static JsonObject resource(JsonElement document, int number) {
+        if (document instanceof JsonObject object
+                && Stream.of(
+                                Json.text(object, "apiVersion"),
+                                Json.text(object, "kind"),
+                                Json.text(object, "metadata", "name"))
+                        .noneMatch(String::isEmpty)) {
+            return object;
+        }
+        throw new IllegalArgumentException(
+                "document " + number + " of a manifest needs apiVersion, kind and metadata.name");
     }
 
     /** Asks the API server where it serves a kind. */

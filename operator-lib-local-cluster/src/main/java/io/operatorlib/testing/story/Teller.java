@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
- * Tells a story at a terminal, step by step, with the time that each step took. What goes on within a step is shown on
- * one line that is overwritten; where nobody watches a terminal, each change of it is a line of its own.
+ * Prints the steps of a demo, with the time that each took. The progress of a step is shown on
+ * one line that is overwritten; if the output is not a terminal, each change is a line of its own.
  */
 public final class Teller {
     private static final Duration LOOK = Duration.ofMillis(50);
@@ -21,7 +21,7 @@ public final class Teller {
     /**
      * A teller.
      *
-     * @param live whether somebody watches a terminal
+     * @param live whether the output is a terminal
      */
     public Teller(PrintStream out, boolean live) {
         this.out = out;

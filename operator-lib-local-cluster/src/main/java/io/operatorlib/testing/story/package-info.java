@@ -1,4 +1,4 @@
-/** Stories: what an operator is shown to do, told step by step at a terminal. */
+/** Helpers for demos of an operator at a terminal. */
 @NullMarked
 package io.operatorlib.testing.story;
 

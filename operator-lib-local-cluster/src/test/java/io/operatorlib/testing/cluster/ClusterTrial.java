@@ -107,10 +107,10 @@ final class ClusterTrial implements AutoCloseable {
 
     /** Waits until what a pod says from now on has that in it. */
     void awaitInLogFromNow(String pod, String text) {
-        int said = log(pod, "").length();
+        int logged = log(pod, "").length();
         await(
-                () -> Optional.of(log(pod, "").substring(said)).filter(log -> log.contains(text)),
-                () -> "log: " + log(pod, "").substring(said));
+                () -> Optional.of(log(pod, "").substring(logged)).filter(log -> log.contains(text)),
+                () -> "log: " + log(pod, "").substring(logged));
     }
 
     void patch(Class<?> type, String name, String patch) {

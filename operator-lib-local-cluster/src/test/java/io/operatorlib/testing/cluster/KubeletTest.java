@@ -87,10 +87,10 @@ class KubeletTest {
     }
 
     @Test
-    void aPodThatSelectsAnotherNodeByItsNameIsSaidToFitNoneAndNeverRuns() {
+    void aPodThatSelectsAnotherNodeByItsNameIsUnschedulableAndNeverRuns() {
         pod("", "'nodeSelector': {'kubernetes.io/hostname': 'another'},");
         eventually(
-                "it is said",
+                "it is reported",
                 () -> Json.objects(pod(), "status", "conditions").stream()
                         .anyMatch(condition -> Json.text(condition, "reason").equals("Unschedulable")));
         sim.pass(Duration.ofMinutes(5));

@@ -18,28 +18,28 @@ import java.util.concurrent.TimeUnit;
 final class Listener implements AutoCloseable {
     static final int PATIENCE_SECONDS = 60;
 
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
     private final BlockingQueue<Socket> arrived = new LinkedBlockingQueue<>();
 
     Listener() throws IOException {
-        door = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
+        serverSocket = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
         new RealScheduler().fork("listener", this::accept);
     }
 
     private void accept() {
         try {
-            while (!door.isClosed()) {
-                arrived.add(door.accept());
+            while (!serverSocket.isClosed()) {
+                arrived.add(serverSocket.accept());
             }
         } catch (IOException e) {
-            if (!door.isClosed()) {
+            if (!serverSocket.isClosed()) {
                 throw new UncheckedIOException(e);
             }
         }
     }
 
     InetSocketAddress address() {
-        return (InetSocketAddress) door.getLocalSocketAddress();
+        return (InetSocketAddress) serverSocket.getLocalSocketAddress();
     }
 
     /** The next connection. */
@@ -109,7 +109,7 @@ final class Listener implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        serverSocket.close();
         for (Socket socket : arrived) {
             socket.close();
         }

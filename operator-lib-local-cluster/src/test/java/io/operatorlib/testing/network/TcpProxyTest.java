@@ -56,7 +56,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whatIsSaidArrivesInBothDirectionsAndSoDoesTheEndOfEither() throws Exception {
+    void dataArrivesInBothDirectionsAndSoDoesTheEndOfEither() throws Exception {
         try (Socket a = dial(way);
                 Socket there = b.next()) {
             say(a, "question");
@@ -71,7 +71,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whatIsSaidWhileNothingPassesArrivesInOrderWhenItIsHealed() throws Exception {
+    void dataSentWhileNothingPassesArrivesInOrderWhenItIsHealed() throws Exception {
         try (Socket a = dial(way);
                 Socket there = b.next()) {
             say(a, "1");
@@ -135,7 +135,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whoeverDialledItIsTheSenderThatCounts() throws Exception {
+    void theSenderCountsWhicheverSideConnected() throws Exception {
         try (var listener = new Listener()) {
             var back = proxy.open("b", "a", ANY, listener.address());
             try (Socket dialler = dial(back);
@@ -271,7 +271,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void waysOfAForgottenPartyAreGoneAndWhatWasSaidOfItHoldsForTheNext() throws Exception {
+    void routesOfAForgottenPartyAreClosedAndItsFaultsRemain() throws Exception {
         proxy.cut("a", "b");
         try (Socket a = dial(way)) {
             proxy.forget("b");

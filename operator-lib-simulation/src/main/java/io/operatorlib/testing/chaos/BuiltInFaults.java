@@ -16,6 +16,9 @@ import java.util.random.RandomGenerator;
  * select by position.
  */
 final class BuiltInFaults {
+    static final String WATCHES_LATE = "watches late";
+    static final String EVENTS_SKIPPED = "events skipped";
+
     /** How many revisions a stale API server is behind at most: as many as an edit and all its consequences make. */
     private static final int STALE_REVISIONS = 60;
 
@@ -39,9 +42,9 @@ final class BuiltInFaults {
                         "slow replies", Kind.NETWORK, choice -> new ApiFault.SlowReplies(millis(choice, 2_000))),
                 BuiltInFaults.<W>between("watches cut", Kind.NETWORK, choice -> new ApiFault.CutWatches()),
                 BuiltInFaults.<W>between("watches silent", Kind.NETWORK, choice -> new ApiFault.FreezeWatches()),
-                BuiltInFaults.<W>between("events skipped", Kind.NETWORK, choice -> new ApiFault.SkipEvents()),
+                BuiltInFaults.<W>between(EVENTS_SKIPPED, Kind.NETWORK, choice -> new ApiFault.SkipEvents()),
                 BuiltInFaults.<W>between(
-                        "watches late", Kind.NETWORK, choice -> new ApiFault.LagWatches(millis(choice, 500))),
+                        WATCHES_LATE, Kind.NETWORK, choice -> new ApiFault.LagWatches(millis(choice, 500))),
                 BuiltInFaults.<W>between("replies lost", Kind.NETWORK, choice -> ApiFault.LoseReplies.ofWrites()),
                 BuiltInFaults.<W>between("conflicts", Kind.API_SERVER, choice -> ApiFault.Refuse.conflicts()),
                 BuiltInFaults.<W>between(
@@ -119,12 +122,12 @@ final class BuiltInFaults {
         });
     }
 
-    private static <W> Fault<W> onOne(String name, BiFunction<SimProcess, RandomGenerator, Runnable> harm) {
+    private static <W> Fault<W> onOne(String name, BiFunction<SimProcess, RandomGenerator, Runnable> injection) {
         return Fault.lasting(
                 name,
                 Kind.OPERATOR,
                 (sim, world, choice) -> Fault.any(sim.operators(), choice)
-                        .map(replica -> harm.apply(replica, choice))
+                        .map(replica -> injection.apply(replica, choice))
                         .orElse(() -> {}));
     }
 

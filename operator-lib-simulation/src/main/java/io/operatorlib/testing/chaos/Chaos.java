@@ -7,7 +7,7 @@ import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.HarmTable;
 import io.operatorlib.testing.MissedEvents;
 import io.operatorlib.testing.Scenario;
-import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
 import io.operatorlib.testing.internal.Invariants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,8 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -43,7 +46,7 @@ public final class Chaos {
     /** The system property that replays one seed of one scenario, {@code name/seed}. */
     public static final String REPLAY = "operatorlib.chaos.replay";
 
-    /** The system property with the file of a schedule, which replaces the one that the seed draws. */
+    /** The system property with the file of a schedule, for the scenario in {@link #REPLAY}, or without that for all. */
     public static final String SCHEDULE = "operatorlib.chaos.schedule";
 
     /** How often faults of the operator are drawn, relative to others: they can hit many more moments. */
@@ -57,6 +60,8 @@ public final class Chaos {
     private int edits = 3;
     private Duration over = Duration.ofMinutes(30);
     private int every = 1;
+    private boolean fresh;
+    private boolean overtaking;
     private Path folder = Path.of("target", "chaos");
 
     private Chaos(int seeds) {
@@ -70,6 +75,8 @@ public final class Chaos {
         copy.edits = edits;
         copy.over = over;
         copy.every = every;
+        copy.fresh = fresh;
+        copy.overtaking = overtaking;
         copy.folder = folder;
         change.accept(copy);
         return copy;
@@ -99,9 +106,19 @@ public final class Chaos {
         return with(copy -> copy.over = time);
     }
 
-    /** Makes {@link #crashPoints} and {@link #missedEvents} use every n-th write or event only, for runs that take long. */
+    /** Makes the systematic checks use every n-th write, event or combination of edits only, for runs that take long. */
     public Chaos every(int moments) {
         return with(copy -> copy.every = moments);
+    }
+
+    /** Makes {@link #play(ChaosScenario)} compare each final state with a {@linkplain #freshStarts fresh start}, too. */
+    public Chaos withFreshStarts() {
+        return with(copy -> copy.fresh = true);
+    }
+
+    /** Makes half of the edits in {@link #play(ChaosScenario)} follow within milliseconds, some with late watch events. */
+    public Chaos withOvertakingEdits() {
+        return with(copy -> copy.overtaking = true);
     }
 
     /** Sets the folder for the schedules and timelines of failures. The default is {@code target/chaos}. */
@@ -147,25 +164,47 @@ public final class Chaos {
     }
 
     private static <W> Scenario edits(ChaosScenario<W> scenario) {
-        var faultFree = new FaultFreeRuns<>(scenario);
-        var edits = scenario.editNames();
+        var check = new Check<>(scenario.name(), scenario, List.of(Timing.CONVERGED));
         return sim -> {
-            var end = new ScenarioRun<>(scenario).playEdits(sim, edits);
-            require(
-                    Invariants.SAME_STATE,
-                    "the final state differs from runs without faults",
-                    faultFree.differences(edits, end::differences));
-            require(
-                    Invariants.SAME_CREATIONS,
-                    "another number of objects was created than in runs without faults",
-                    faultFree.differences(edits, end::createdOtherwise));
+            try (var run = new ScenarioRun<>(scenario)) {
+                run.playEdits(sim, check);
+            }
         };
     }
 
-    private static void require(String invariant, String summary, List<String> differences) {
-        if (!differences.isEmpty()) {
-            throw new SimulationFailure(invariant, summary + ": " + String.join("; ", differences), null);
-        }
+    /**
+     * Checks that the result depends on the final spec only, not on the edits that led to it. Runs each edit, each ordered
+     * pair of edits, and all in their order, without faults. The final state must be that of a <em>fresh start</em>, in
+     * which the operator sees the resources for the first time after the last edit. Finds objects and fields that an edit
+     * leaves behind or does not reach.
+     *
+     * @throws ChaosFailure if a run failed
+     */
+    public ChaosReport freshStarts(ChaosScenario<?> scenario) {
+        var check = new Check<>(scenario + "/fresh-starts", scenario, List.of(Timing.BEFORE_START));
+        return playEach(check, () -> EditSchedules.sequences(scenario));
+    }
+
+    /**
+     * Lets each edit overtake each other one: it comes at once, or right after one of the writes that the first one causes,
+     * with and without late watch events. The final state must be the same as if the user had waited.
+     *
+     * @throws ChaosFailure if a run failed
+     */
+    public ChaosReport overtakingEdits(ChaosScenario<?> scenario) {
+        var check = new Check<>(scenario + "/overtaking-edits", scenario, List.of(Timing.SETTLED));
+        return playEach(check, () -> EditSchedules.overtaking(scenario));
+    }
+
+    private ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
+        var all = replayedSeed(check.name())
+                .flatMap(seed -> storedSchedule())
+                .map(List::of)
+                .orElseGet(schedules);
+        var runs = IntStream.range(0, all.size())
+                .filter(i -> i % every == 0)
+                .mapToObj(i -> new Run(EditSchedules.SEED, all.get(i)));
+        return playAll(check, runs.toList());
     }
 
     /**
@@ -174,7 +213,18 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; for the lowest failed seed
      */
     public ChaosReport play(ChaosScenario<?> scenario) {
-        return playAll(scenario);
+        // edits can overtake each other in CONVERGED runs, too, so these are no reference for overtaking edits
+        var timings = new ArrayList<>(overtaking ? List.of(Timing.SETTLED) : List.of(Timing.CONVERGED, Timing.SETTLED));
+        if (fresh) {
+            timings.add(Timing.BEFORE_START);
+        }
+        var replayed = replayedSeed(scenario.name());
+        boolean otherIsReplayed =
+                replayed.isEmpty() && !System.getProperty(REPLAY, "").isEmpty();
+        Optional<Schedule> stored = otherIsReplayed ? Optional.empty() : storedSchedule();
+        var runs = replayed.map(List::of).orElseGet(() -> seedsOf(scenario.name())).stream()
+                .map(seed -> new Run(seed, stored.orElseGet(() -> draw(scenario, seed))));
+        return playAll(new Check<>(scenario.name(), scenario, timings), runs.toList());
     }
 
     /**
@@ -184,45 +234,44 @@ public final class Chaos {
      */
     @Deprecated(since = "0.1.0")
     public ChaosReport play(Workload<?> workload) {
-        return playAll(workload.scenario());
+        return play(workload.scenario());
     }
 
-    private <W> ChaosReport playAll(ChaosScenario<W> scenario) {
+    private record Run(long seed, Schedule schedule) {}
+
+    private ChaosReport playAll(Check<?> check, List<Run> runs) {
         var scheduler = new RealScheduler();
         long began = scheduler.nanoTime();
-        var faultFree = new FaultFreeRuns<>(scenario);
-        var waiting = new ConcurrentLinkedQueue<>(seedsOf(scenario.name()));
-        var played = new ConcurrentLinkedQueue<Played>();
+        var next = new AtomicInteger();
+        var played = new ConcurrentSkipListMap<Integer, Played>();
         var workers = new ArrayList<Scheduler.Task>();
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
             workers.add(scheduler.fork("chaos-" + i, () -> {
-                for (var seed = waiting.poll(); seed != null; seed = waiting.poll()) {
-                    var one = play(scenario, faultFree, seed);
-                    played.add(one);
+                for (int run = next.getAndIncrement(); run < runs.size(); run = next.getAndIncrement()) {
+                    var one = play(check, runs.get(run).seed(), runs.get(run).schedule());
+                    played.put(run, one);
                     if (one.result().failure().isPresent()) {
-                        waiting.clear();
+                        next.set(runs.size());
                     }
                 }
             }));
         }
         workers.forEach(Chaos::join);
-        played.stream()
-                .filter(one -> one.result().failure().isPresent())
-                .min(Comparator.comparing(Played::seed))
-                .ifPresent(failed -> {
-                    throw ChaosFailure.of(scenario, faultFree, failed, folder);
-                });
-        return report(scenario, List.copyOf(played), Duration.ofNanos(scheduler.nanoTime() - began));
+        for (var one : played.values()) {
+            if (one.result().failure().isPresent()) {
+                throw ChaosFailure.of(check, one, folder);
+            }
+        }
+        return report(check.scenario(), List.copyOf(played.values()), Duration.ofNanos(scheduler.nanoTime() - began));
     }
 
     /** The result of a seed. */
     record Played(long seed, Schedule schedule, RunResult result) {}
 
-    private <W> Played play(ChaosScenario<W> scenario, FaultFreeRuns<W> faultFree, long seed) {
-        var schedule = schedule(scenario, seed);
+    private static Played play(Check<?> check, long seed, Schedule schedule) {
         try {
-            return new Played(seed, schedule, RunResult.of(scenario, faultFree, seed, schedule, null));
-        } catch (RuntimeException | AssertionError e) {
+            return new Played(seed, schedule, RunResult.of(check, seed, schedule, null));
+        } catch (RuntimeException | AssertionError | LinkageError e) {
             var failure = new RunResult.Failure(Invariants.PROGRESS, "", "the scenario could not be run: " + e);
             return new Played(
                     seed, schedule, new RunResult(Optional.of(failure), List.of(), Duration.ZERO, new FaultCoverage()));
@@ -230,29 +279,39 @@ public final class Chaos {
     }
 
     private List<Long> seedsOf(String name) {
-        var replay = System.getProperty(REPLAY, "");
-        if (replay.startsWith(name + "/")) {
-            return List.of(Long.parseLong(replay.substring(name.length() + 1)));
-        }
         long first = Long.getLong(FIRST, 1);
         long count = Long.getLong(SEEDS + "." + name, seeds);
         return LongStream.range(first, first + count).boxed().toList();
     }
 
-    private Schedule schedule(ChaosScenario<?> scenario, long seed) {
-        var file = System.getProperty(SCHEDULE, "");
-        if (!file.isEmpty()) {
-            try {
-                return Schedule.parse(Files.readString(Path.of(file)));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot read the schedule of -D" + SCHEDULE, e);
-            }
+    /** The seed in {@link #REPLAY}, if the option names this check. */
+    private static Optional<Long> replayedSeed(String name) {
+        var replay = System.getProperty(REPLAY, "");
+        int slash = replay.lastIndexOf('/');
+        if (!replay.isEmpty() && (slash < 0 || !replay.substring(slash + 1).matches("-?\\d+"))) {
+            throw new IllegalArgumentException("-D" + REPLAY + "=" + replay + ": write it as scenario/seed");
         }
+        return (slash == name.length() && replay.startsWith(name))
+                ? Optional.of(Long.parseLong(replay.substring(slash + 1)))
+                : Optional.empty();
+    }
+
+    private static Optional<Schedule> storedSchedule() {
+        var file = System.getProperty(SCHEDULE, "");
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(Schedule.parse(Files.readString(Path.of(file))));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the schedule of -D" + SCHEDULE + "=" + file, e);
+        }
+    }
+
+    private Schedule draw(ChaosScenario<?> scenario, long seed) {
         var names = new ArrayList<String>();
         for (var fault : scenario.faults()) {
             names.addAll(Collections.nCopies(fault.kind() == Fault.Kind.OPERATOR ? OPERATOR_WEIGHT : 1, fault.name()));
         }
-        return Schedule.draw(seed, names, faults, scenario.editNames(), edits, over);
+        var drawn = Schedule.draw(seed, names, faults, scenario.editNames(), edits, over);
+        return overtaking ? drawn.overtaking(scenario.editNames()) : drawn;
     }
 
     private static ChaosReport report(ChaosScenario<?> scenario, List<Played> all, Duration realTime) {

@@ -18,24 +18,25 @@ public final class ChaosFailure extends AssertionError {
     /** Lines of the event log in the message: about a screen. The timeline shows all events. */
     private static final int EVENTS = 40;
 
+    /** Lines with steps in the message, so that the replay command is among its first ten lines. */
+    private static final int STEPS = 4;
+
     private ChaosFailure(String message) {
         super(message);
     }
 
     /** Reduces the failed schedule, writes the files for a replay, and describes the failure. */
-    static <W> ChaosFailure of(
-            ChaosScenario<W> scenario, FaultFreeRuns<W> faultFree, Chaos.Played failed, Path folder) {
+    static <W> ChaosFailure of(Check<W> check, Chaos.Played failed, Path folder) {
+        var scenario = check.scenario();
         long seed = failed.seed();
         var violated = failed.result().violated();
         var few = Shrinking.of(
                 failed.schedule(),
-                smaller -> RunResult.of(scenario, faultFree, seed, smaller, null)
-                        .violated()
-                        .equals(violated));
+                smaller -> RunResult.of(check, seed, smaller, null).violated().equals(violated));
         var lines = new ArrayList<String>();
-        var result = RunResult.of(scenario, faultFree, seed, few, lines::add);
+        var result = RunResult.of(check, seed, few, lines::add);
         var failure = result.failure().or(failed.result()::failure).orElseThrow();
-        var file = scenario.name().replaceAll("\\W+", "-") + "-" + seed;
+        var file = check.name().replaceAll("\\W+", "-") + "-" + seed;
         var schedule = folder.resolve(file + ".schedule");
         var timeline = folder.resolve(file + ".html");
         try {
@@ -53,11 +54,20 @@ public final class ChaosFailure extends AssertionError {
         }
         text.add("  steps that are enough to reproduce it: " + few.steps().size() + " of "
                 + failed.schedule().steps().size() + " (start, duration, random choice, name; in seconds)");
-        few.steps().forEach(step -> text.add("    " + step));
+        int shown = few.steps().size() > STEPS ? STEPS - 1 : few.steps().size();
+        few.steps().subList(0, shown).forEach(step -> text.add("    " + step));
+        if (shown < few.steps().size()) {
+            text.add("    and " + (few.steps().size() - shown) + " more in the schedule's file");
+        }
+        var path = schedule.toAbsolutePath().toString();
         text.add("  replay: "
-                + ReplayCommand.with("-D" + Chaos.REPLAY + "='" + scenario.name() + "/" + seed + "' -D" + Chaos.SCHEDULE
-                        + "=" + schedule.toAbsolutePath()));
+                + ReplayCommand.with("-D" + Chaos.REPLAY + "=" + ReplayCommand.quoted(check.name() + "/" + seed) + " -D"
+                        + Chaos.SCHEDULE + "=" + (path.matches("[\\w/.-]+") ? path : ReplayCommand.quoted(path))));
         text.add("  timeline, for a browser: " + timeline.toAbsolutePath());
+        if (!result.violated().equals(violated)) {
+            text.add("advice: the same seed gave another result. Runs must not share a server or other state, and must"
+                    + " take time, threads and random numbers from SimPorts");
+        }
         text.addAll(message.subList(1, message.size()));
         text.add("last events (simulated seconds, thread, event):");
         text.addAll(last(result.events()));

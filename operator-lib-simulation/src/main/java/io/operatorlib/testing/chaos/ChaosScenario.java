@@ -31,6 +31,9 @@ public final class ChaosScenario<W> {
     /** How long the setup waits until the API server serves the kind of a given object. */
     private static final Duration SERVED = Duration.ofMinutes(5);
 
+    /** Longer than the longest back-off, a deadline and the replacement of a pod together. */
+    private static final Duration CONVERGED = Duration.ofMinutes(15);
+
     /** A condition with its name in reports. */
     private record Named<T>(String name, T value) {}
 
@@ -43,6 +46,11 @@ public final class ChaosScenario<W> {
     private final List<Fault<W>> faults = new ArrayList<>();
     private final List<Named<Predicate<W>>> invariants = new ArrayList<>();
     private final List<Named<Predicate<W>>> expectations = new ArrayList<>();
+    private final List<String> ignoredEffects = new ArrayList<>();
+    private final List<Consumer<W>> cleanups = new ArrayList<>();
+    private Exclusions exclusions = Exclusions.NONE;
+    private Duration convergence = CONVERGED;
+    private Duration quiet = Duration.ofMinutes(10);
 
     private ChaosScenario(String name, Function<Sim, W> fixture, Function<W, SimCluster> cluster) {
         this.name = name;
@@ -59,6 +67,11 @@ public final class ChaosScenario<W> {
         copy.faults.addAll(faults);
         copy.invariants.addAll(invariants);
         copy.expectations.addAll(expectations);
+        copy.ignoredEffects.addAll(ignoredEffects);
+        copy.cleanups.addAll(cleanups);
+        copy.exclusions = exclusions;
+        copy.convergence = convergence;
+        copy.quiet = quiet;
         addition.accept(copy);
         return copy;
     }
@@ -214,6 +227,61 @@ public final class ChaosScenario<W> {
         return with(copy -> copy.expectations.add(new Named<>(what, holds)));
     }
 
+    /** Sets the virtual time in which the expectations must become true, for slow changes. The default is 15 minutes. */
+    public ChaosScenario<W> convergesWithin(Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("convergesWithin needs a positive time, not " + time);
+        }
+        return with(copy -> copy.convergence = time);
+    }
+
+    /**
+     * Sets the virtual time for which the operator must not write at the end of a run. It should be longer than any interval at
+     * which the operator reconciles without an event. The default is 10 minutes.
+     */
+    public ChaosScenario<W> quietFor(Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("quietFor needs a positive time, not " + time);
+        }
+        return with(copy -> copy.quiet = time);
+    }
+
+    /**
+     * Declares periodic work: these effects may be repeated, also in a steady state. Faults are still injected at them.
+     *
+     * @param pattern an effect as reports name it, such as {@code "send heartbeat *"}; {@code *} is any text
+     */
+    public ChaosScenario<W> ignoreEffects(String pattern) {
+        return with(copy -> copy.ignoredEffects.add(pattern));
+    }
+
+    /**
+     * Leaves a field, and everything in it, out of the comparison of final states. For values that depend on the past by
+     * design, such as a history or an ID that an external service counts.
+     *
+     * @param resource the plural, with or without its group, such as {@code "configmaps"}
+     * @param path the field as reports name it, such as {@code "status.history"}; {@code *} is any text
+     */
+    public ChaosScenario<W> ignoreField(String resource, String path) {
+        return with(copy -> copy.exclusions = exclusions.withField(resource, path));
+    }
+
+    /**
+     * Leaves objects out of the comparison of final states, such as periodic backups. The number of creations is then not
+     * compared for their whole resource.
+     *
+     * @param resource the plural, with or without its group, such as {@code "jobs"}
+     * @param name their name without the namespace; {@code *} is any text
+     */
+    public ChaosScenario<W> ignoreObjects(String resource, String name) {
+        return with(copy -> copy.exclusions = exclusions.withObjects(resource, name));
+    }
+
+    /** Releases what the fixture holds outside the simulation, such as a server, after each run, even a failed one. */
+    public ChaosScenario<W> cleanup(Consumer<W> action) {
+        return with(copy -> copy.cleanups.add(action));
+    }
+
     /** The scenario's name. */
     @Override
     public String toString() {
@@ -226,6 +294,7 @@ public final class ChaosScenario<W> {
 
     /** Builds the fixture of one run, and everything that watches it. */
     W begin(Sim sim) {
+        ignoredEffects.forEach(sim::ignoreEffects);
         W world = fixture.apply(sim);
         leases.forEach(lease -> FencingCheck.in(sim, cluster.apply(world), lease));
         invariants.forEach(invariant -> sim.always(invariant.name(), () -> {
@@ -234,6 +303,26 @@ public final class ChaosScenario<W> {
             }
         }));
         return world;
+    }
+
+    void end(W world) {
+        cleanups.forEach(action -> action.accept(world));
+    }
+
+    boolean hasPeriodicWork() {
+        return !ignoredEffects.isEmpty();
+    }
+
+    Exclusions exclusions() {
+        return exclusions;
+    }
+
+    Duration quiet() {
+        return quiet;
+    }
+
+    Duration convergence() {
+        return convergence;
     }
 
     SimCluster cluster(W world) {

@@ -2,8 +2,12 @@ package io.operatorlib.testing.chaos;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.ClusterDiagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,9 +30,12 @@ import org.jspecify.annotations.Nullable;
  * @param objects the values of each object by path; the key has the object's resource and name
  * @param created how many objects of each resource were created in the run, without the replacements of objects that users
  *     deleted
+ * @param recreated the names that the operator created more than once, by resource
  */
-record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> created) {
-    private static final Set<String> IGNORED = Set.of("events", "leases");
+record EndState(
+        Map<String, Map<String, String>> objects, Map<String, Integer> created, Map<String, Set<String>> recreated) {
+    /** Resources that change all the time. */
+    static final Set<String> IGNORED = Set.of("events", "leases");
     /** Fields that differ between runs. */
     private static final Set<String> VARYING = Set.of(
             "uid",
@@ -45,17 +52,19 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d.*");
 
     /** The current state of a cluster. */
-    static EndState of(SimCluster cluster) {
+    static EndState of(SimCluster cluster, Exclusions excluded) {
         var objects = new TreeMap<String, Map<String, String>>();
         var uids = new HashSet<String>();
         var owners = new HashMap<String, Set<String>>();
         for (ServedKind kind : cluster.server().served()) {
             if (!IGNORED.contains(kind.plural()) && kind.version().equals(kind.storageVersion())) {
-                var root = kind.group().isEmpty() ? "/api/" : "/apis/";
-                for (JsonObject object : cluster.list(root + kind.apiVersion() + "/" + kind.plural())) {
-                    var leaves = new TreeMap<String, String>();
-                    flatten("", object, leaves);
-                    objects.put(kind.resource() + " " + name(object), leaves);
+                for (JsonObject object : cluster.list(ClusterDiagnosis.collection(kind))) {
+                    if (!excluded.hasObject(kind.resource(), Json.text(object, "metadata", "name"))) {
+                        var leaves = new TreeMap<String, String>();
+                        flatten("", object, leaves);
+                        leaves.keySet().removeIf(path -> excluded.hasField(kind.resource(), path.substring(1)));
+                        objects.put(kind.resource() + " " + name(object), leaves);
+                    }
                     uids.add(object.getAsJsonObject("metadata").get("uid").getAsString());
                     owners.put(kind.resource() + " " + name(object), owners(object));
                 }
@@ -69,7 +78,21 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
         var created = cluster.made();
         cluster.takenAway().forEach((resource, count) -> created.merge(resource, -count, Integer::sum));
         created.keySet().removeIf(resource -> IGNORED.contains(resource.replaceFirst("[.].*", "")));
-        return new EndState(objects, created);
+        created.keySet().removeIf(excluded::hasObjectsOf);
+        return new EndState(objects, created, recreated(cluster));
+    }
+
+    private static Map<String, Set<String>> recreated(SimCluster cluster) {
+        var once = new HashSet<String>();
+        var again = new HashMap<String, Set<String>>();
+        cluster.mutationsByOperator().stream().filter(LoggedRequest::made).forEach(request -> {
+            String name = new ResourceKey(request.namespace(), request.name()).toString();
+            if (!once.add(request.qualifiedResource() + " " + name)) {
+                again.computeIfAbsent(request.qualifiedResource(), any -> new TreeSet<>())
+                        .add(name);
+            }
+        });
+        return again;
     }
 
     /** The UIDs of an object's owners. */
@@ -96,7 +119,12 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
                     .forEach(field -> flatten(path + "." + field.getKey(), field.getValue(), leaves));
         } else if (value.isJsonArray()) {
             for (int i = 0; i < value.getAsJsonArray().size(); i++) {
-                flatten(path + "[" + i + "]", value.getAsJsonArray().get(i), leaves);
+                var item = value.getAsJsonArray().get(i);
+                // the order of conditions tells only which one was set first
+                String type = (path.equals(".status.conditions") && item instanceof JsonObject condition)
+                        ? Json.text(condition, "type")
+                        : "";
+                flatten(path + "[" + (type.isEmpty() ? String.valueOf(i) : type) + "]", item, leaves);
             }
         } else if (!value.isJsonNull() && !TIME.matcher(value.getAsString()).matches()) {
             leaves.put(path, value.getAsString());
@@ -122,9 +150,19 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
             }
         }
         counts(faultFree, EndState::remaining, (expected, found) -> !expected.equals(found))
-                .forEach((resource, counts) -> differences.add(
-                        "there are " + counts.found() + " " + resource + " instead of " + counts.expected()));
+                .forEach((resource, counts) -> differences.add("there are " + counts.found() + " " + resource
+                        + " instead of " + counts.expected() + unexpected(resource, faultFree)));
         return differences;
+    }
+
+    /** Names the objects of a resource that no run without faults has. */
+    private String unexpected(String resource, List<EndState> faultFree) {
+        List<String> names = objects.keySet().stream()
+                .filter(object -> object.startsWith(resource + " "))
+                .filter(object -> faultFree.stream().noneMatch(run -> run.objects.containsKey(object)))
+                .map(object -> object.substring(resource.length() + 1))
+                .toList();
+        return names.isEmpty() ? "" : "; unexpected: " + String.join(", ", names);
     }
 
     /** The resources of which more or fewer objects were created than in all runs without faults. */
@@ -144,7 +182,8 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
             int leftThen = faultFree.get(0).remaining().getOrDefault(resource, 0);
             texts.add(resource + ": created " + counts.found() + " and deleted " + (counts.found() - left)
                     + ", without faults created " + counts.expected() + " and deleted "
-                    + (counts.expected() - leftThen));
+                    + (counts.expected() - leftThen)
+                    + (recreated.containsKey(resource) ? "; created again: " + recreated.get(resource) : ""));
         });
         return texts;
     }
@@ -166,7 +205,7 @@ record EndState(Map<String, Map<String, String>> objects, Map<String, Integer> c
     }
 
     private static String shown(@Nullable String value) {
-        return value == null ? "unset" : "\"" + value + "\"";
+        return value == null ? "unset" : "\"" + value.replace("\n", "\\n").replace("\r", "\\r") + "\"";
     }
 
     private record Counts(int expected, int found) {}

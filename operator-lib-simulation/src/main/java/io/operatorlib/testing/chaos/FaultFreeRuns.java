@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The final states of runs without faults, in which a user makes edits one after the other and waits for the result of each.
+ * The final states of runs without faults, in which a user makes edits one after the other.
  * There are several runs for each list of edits: whatever differs between them is random, and is not compared.
  */
 final class FaultFreeRuns<W> {
@@ -17,11 +17,23 @@ final class FaultFreeRuns<W> {
 
     private static final long FIRST_SEED = 1;
 
+    /** When the user makes each edit. */
+    enum Timing {
+        /** As soon as the scenario's expectations are true. That is at once if they do not depend on the edit before. */
+        CONVERGED,
+        /** When the operator has also had time for the work that the expectations do not mention. */
+        SETTLED,
+        /** Before the operator sees the resources for the first time: a fresh start with the final spec. */
+        BEFORE_START
+    }
+
     private final ChaosScenario<W> scenario;
+    private final Timing timing;
     private final Map<List<String>, Ends> ends = new ConcurrentHashMap<>();
 
-    FaultFreeRuns(ChaosScenario<W> scenario) {
+    FaultFreeRuns(ChaosScenario<W> scenario, Timing timing) {
         this.scenario = scenario;
+        this.timing = timing;
     }
 
     /** The final states after a list of edits: as many as were needed so far. */
@@ -42,15 +54,6 @@ final class FaultFreeRuns<W> {
     }
 
     /**
-     * The final states after these edits. Safe for use by several threads.
-     *
-     * @throws AssertionError if a run fails although it has no faults
-     */
-    List<EndState> after(List<String> edits) {
-        return first(RUNS, edits);
-    }
-
-    /**
      * Compares a run with the runs without faults after these edits. Safe for use by several threads.
      *
      * <p>More runs never add a difference: they only show that a value is random. So it compares with one run first, and
@@ -66,7 +69,7 @@ final class FaultFreeRuns<W> {
                 return List.of();
             }
         }
-        return comparison.apply(after(edits));
+        return comparison.apply(first(RUNS, edits));
     }
 
     private List<EndState> first(int count, List<String> edits) {
@@ -74,12 +77,18 @@ final class FaultFreeRuns<W> {
     }
 
     private EndState played(long seed, List<String> edits) {
-        try (var sim = Sim.seeded(seed)) {
-            return new ScenarioRun<>(scenario).playEdits(sim, edits);
+        try (var run = new ScenarioRun<>(scenario);
+                var sim = Sim.seeded(seed)) {
+            return switch (timing) {
+                case CONVERGED -> run.playEdits(sim, edits);
+                case SETTLED -> run.playSettledEdits(sim, edits);
+                case BEFORE_START -> run.playFresh(sim, edits);
+            };
         } catch (AssertionError e) {
             throw new AssertionError(
                     "scenario \"" + scenario.name() + "\" fails without any fault, seed " + seed + ", edits " + edits
-                            + ": " + e.getMessage(),
+                            + (timing == Timing.BEFORE_START ? " made before the operator starts: " : ": ")
+                            + e.getMessage(),
                     e);
         }
     }

@@ -67,7 +67,7 @@ final class FencingCheck {
         }
     }
 
-    /** A replica that loses its Lease to somebody other than a replica cannot know it, and may lead until the Lease ends. */
+    /** A replica that loses its Lease to a client that is no replica cannot know it, and may lead until the Lease ends. */
     private void take(LoggedRequest request) {
         if (!cluster.isByOperator(request)) {
             toleratedUntil = sim.elapsed().plus(lasts);

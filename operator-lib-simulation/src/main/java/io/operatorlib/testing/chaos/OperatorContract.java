@@ -1,11 +1,14 @@
 package io.operatorlib.testing.chaos;
 
+import static io.operatorlib.testing.internal.ClusterDiagnosis.collection;
+
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.MutedLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -233,9 +236,14 @@ public abstract class OperatorContract<W> {
     }
 
     private void in(ChaosScenario<W> scenario, Body<W> body) {
-        try (var sim = Sim.seeded(1)) {
-            body.run(sim, new ScenarioRun<>(scenario).start(sim));
-        }
+        var unused = MutedLogs.during(() -> {
+            try (var run = new ScenarioRun<>(scenario);
+                    var sim = Sim.seeded(1)) {
+                W world = run.start(sim);
+                body.run(sim, world);
+                return world;
+            }
+        });
     }
 
     private static TestAbortedException notProven(String why) {
@@ -246,10 +254,6 @@ public abstract class OperatorContract<W> {
         if (!holds) {
             throw new AssertionError(otherwise);
         }
-    }
-
-    private static String collection(ServedKind kind) {
-        return (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion() + "/" + kind.plural();
     }
 
     private static String text(JsonObject object, String field) {

@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.MutedLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +27,19 @@ record RunResult(Optional<Failure> failure, List<String> events, Duration simula
      * @param message what happened instead
      */
     record Failure(String invariant, String difference, String message) {
-        static Failure of(Throwable e, String difference) {
-            var cause = e.getCause() == null ? "" : "\ncause: " + e.getCause();
-            var message = (e instanceof AssertionError ? String.valueOf(e.getMessage()) : e.toString()) + cause;
+        static Failure of(Throwable e, String difference, String lastChange) {
+            var cause = "";
+            if (e instanceof SimulationFailure && e.getCause() instanceof AssertionError) {
+                // a violated invariant: it is checked after each change
+                cause = lastChange.isEmpty() ? "" : "\nlast change in the cluster: " + lastChange;
+            } else if (e.getCause() != null) {
+                cause = "\ncause: "
+                        + e.getCause().toString().lines().findFirst().orElse("");
+            }
+            var message = (e instanceof AssertionError
+                            ? String.valueOf(e.getMessage()).strip()
+                            : e.toString())
+                    + cause;
             return new Failure(invariant(e, message), difference, message);
         }
 
@@ -41,10 +52,6 @@ record RunResult(Optional<Failure> failure, List<String> events, Duration simula
                     ? message.lines().findFirst().orElse("").replaceFirst(": .*", "")
                     : Invariants.NO_UNCAUGHT_EXCEPTION;
         }
-
-        static Failure of(String invariant, String summary, List<String> differences) {
-            return new Failure(invariant, differences.get(0), summary + ": " + String.join("\n", differences));
-        }
     }
 
     /**
@@ -52,45 +59,30 @@ record RunResult(Optional<Failure> failure, List<String> events, Duration simula
      *
      * @param sink gets each line of the event log; null if nothing reads it
      */
-    static <W> RunResult of(
-            ChaosScenario<W> scenario,
-            FaultFreeRuns<W> faultFree,
-            long seed,
-            Schedule schedule,
-            @Nullable Consumer<String> sink) {
-        var run = new ScenarioRun<>(scenario);
-        var edits = schedule.only(scenario.editNames()).steps().stream()
-                .map(Schedule.Step::name)
-                .toList();
-        Optional<Failure> failure;
+    static <W> RunResult of(Check<W> check, long seed, Schedule schedule, @Nullable Consumer<String> sink) {
+        try (var run = new ScenarioRun<>(check.scenario())) {
+            return MutedLogs.during(() -> of(check, run, seed, schedule, sink));
+        }
+    }
+
+    private static <W> RunResult of(
+            Check<W> check, ScenarioRun<W> run, long seed, Schedule schedule, @Nullable Consumer<String> sink) {
+        Optional<Failure> failure = Optional.empty();
         var coverage = new FaultCoverage();
         var sim = sink == null ? Sim.seeded(seed) : Sim.logged(seed, sink);
         try {
-            var end = run.play(sim, schedule, coverage);
-            failure = run.isDestructive(schedule) ? Optional.empty() : compared(end, faultFree, edits);
+            run.compare(check, schedule, run.play(sim, schedule, coverage));
         } catch (RuntimeException | AssertionError e) {
-            failure = Optional.of(Failure.of(e, run.difference(faultFree, edits)));
+            // finding the difference takes more runs, and only the logged run is reported
+            failure = Optional.of(Failure.of(e, sink == null ? "" : run.difference(check), run.lastChange()));
         }
         var events = sim.lastEvents();
         try {
             sim.close();
         } catch (AssertionError e) {
-            failure = failure.or(() -> Optional.of(Failure.of(e, "")));
+            failure = failure.or(() -> Optional.of(Failure.of(e, "", "")));
         }
         return new RunResult(failure, events, sim.elapsed(), coverage);
-    }
-
-    private static Optional<Failure> compared(EndState end, FaultFreeRuns<?> faultFree, List<String> edits) {
-        var differences = faultFree.differences(edits, end::differences);
-        if (!differences.isEmpty()) {
-            return Optional.of(
-                    Failure.of(Invariants.SAME_STATE, "the final state differs from runs without faults", differences));
-        }
-        var tooMany = faultFree.differences(edits, end::createdTooMany);
-        return tooMany.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Failure.of(
-                        Invariants.SAME_CREATIONS, "more objects were created than in runs without faults", tooMany));
     }
 
     /** The invariant that was violated; empty if the run succeeded. */

@@ -1,7 +1,11 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.ResourceKey;
+import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.Invariants;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,22 +28,20 @@ import org.jspecify.annotations.Nullable;
  * reconciler, an expectation does not become true in time, the operator writes in a steady state, its roles do not allow
  * one of its requests, or it creates an object for an owner that was deleted long ago.
  *
- * <p><b>Limits.</b> <em>Eventually</em> means {@link #CONVERGED}, and <em>never</em> means not within {@link #QUIET}. A
+ * <p><b>Limits.</b> <em>Eventually</em> means {@link ChaosScenario#convergesWithin}, and <em>never</em> means not within {@link ChaosScenario#quietFor}. A
  * successful run is not a proof.
  */
-final class ScenarioRun<W> {
-    /** Longer than the longest back-off, a deadline and the replacement of a pod together. */
-    private static final Duration CONVERGED = Duration.ofMinutes(15);
-
+final class ScenarioRun<W> implements AutoCloseable {
     /** Longer than the writes that follow the last change: a status, an Event. */
     private static final Duration SETTLED = Duration.ofMinutes(2);
 
-    /** Longer than any interval at which an operator reconciles without an event. */
-    private static final Duration QUIET = Duration.ofMinutes(10);
-
     private final ChaosScenario<W> scenario;
     private final Map<String, Fault<W>> faultsAndEdits;
+    private final List<String> edited = new ArrayList<>();
     private @Nullable W present;
+    private Optional<LoggedRequest> lastChange = Optional.empty();
+    private Duration lastChangeAt = Duration.ZERO;
+    private Duration begin = Duration.ZERO;
 
     ScenarioRun(ChaosScenario<W> scenario) {
         this.scenario = scenario;
@@ -56,7 +59,8 @@ final class ScenarioRun<W> {
      */
     EndState play(Sim sim, Schedule schedule, FaultCoverage coverage) {
         W world = start(sim);
-        Duration begin = sim.elapsed();
+        begin = sim.elapsed();
+        var active = new ArrayList<String>();
         var ends = new HashMap<Integer, Runnable>();
         var before = new HashMap<Integer, Integer>();
         for (Turn turn : turns(schedule)) {
@@ -69,11 +73,15 @@ final class ScenarioRun<W> {
             if (turn.begins()) {
                 before.put(turn.step(), tried);
                 sim.note((fault(step).lasting() ? Timeline.BEGINS : Timeline.DOES) + step.name());
-                ends.put(turn.step(), fault(step).harm().on(sim, world, step.choices()));
+                ends.put(turn.step(), begin(sim, world, step, active));
+                if (fault(step).lasting()) {
+                    active.add(step.name());
+                }
             } else {
                 int first = Objects.requireNonNull(before.get(turn.step()));
                 coverage.count(step.name(), sim.tried().subList(first, tried));
                 if (fault(step).lasting()) {
+                    active.remove(step.name());
                     sim.note(Timeline.ENDS + step.name());
                     Objects.requireNonNull(ends.get(turn.step())).run();
                 }
@@ -95,32 +103,137 @@ final class ScenarioRun<W> {
         return finish(sim, world);
     }
 
-    /** The first difference between the current state and runs without faults; empty if it is not known. */
-    String difference(FaultFreeRuns<W> faultFree, List<String> edits) {
-        var world = present;
-        if (world == null) {
-            return "";
-        }
-        List<EndState> expected;
+    /** Makes each of the scenario's edits once, in a simulation that injects one fault, and compares the result. */
+    void playEdits(Sim sim, Check<W> check) {
+        EndState end;
         try {
-            expected = faultFree.after(edits);
-        } catch (AssertionError e) {
-            return ""; // the scenario fails without faults, too
+            end = playEdits(sim, scenario.editNames());
+        } catch (SimulationFailure e) {
+            String difference = e.invariant().equals(Invariants.CONVERGES) ? difference(check) : "";
+            if (difference.isEmpty()) {
+                throw e;
+            }
+            var lines = new ArrayList<>(String.valueOf(e.getMessage()).lines().toList());
+            lines.add(1, "  difference from runs without faults: " + difference);
+            throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
         }
-        return EndState.of(scenario.cluster(world)).differences(expected).stream()
-                .findFirst()
+        check.requireAsWithoutFaults(end, edited, true);
+    }
+
+    /** Like {@link #playEdits(Sim, List)}, but lets the operator come to rest before each edit. */
+    EndState playSettledEdits(Sim sim, List<String> edits) {
+        W world = start(sim);
+        for (String edit : edits) {
+            sim.pass(SETTLED);
+            edit(sim, world, edit);
+        }
+        return finish(sim, world);
+    }
+
+    /**
+     * Runs without faults, and lets the operator see only the result of the setup and all edits. It runs meanwhile, because
+     * it installs its CRDs and serves its webhooks, but it is cut off from the API server and then restarted.
+     */
+    EndState playFresh(Sim sim, List<String> edits) {
+        W world = build(sim);
+        sim.pass(SETTLED);
+        var partition = new ApiFault.Partition();
+        sim.begin(partition);
+        try {
+            setUp(sim, world);
+            edits.forEach(edit -> begin(sim, world, step(edit), List.of()));
+        } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError(
+                    "a fresh start needs a setup and edits that neither wait for the operator nor change its objects."
+                            + " Use a scenario without such steps for this check.\n" + e.getMessage(),
+                    e);
+        }
+        sim.crash();
+        sim.end(partition);
+        return finish(sim, world);
+    }
+
+    /** Runs a schedule, and returns the times in it at which the operator had effects. */
+    List<Duration> effectTimes(Sim sim, Schedule schedule) {
+        var times = new HashMap<Integer, Duration>();
+        sim.always(
+                "the times of effects are recorded",
+                () -> times.putIfAbsent(sim.tried().size(), sim.elapsed()));
+        var unused = play(sim, schedule, new FaultCoverage());
+        return times.values().stream().map(time -> time.minus(begin)).toList();
+    }
+
+    /** The first difference between the current state and runs with the edits so far; empty if it is not known. */
+    String difference(Check<W> check) {
+        var world = present;
+        return world == null ? "" : check.firstDifference(state(world), edited);
+    }
+
+    /** The last request that changed an object; empty if there was none. */
+    String lastChange() {
+        return lastChange
+                .map(request -> request.verb() + " " + request.resource() + " "
+                        + new ResourceKey(request.namespace(), request.name()) + " by " + request.caller())
                 .orElse("");
+    }
+
+    /** Compares the final state of a schedule with runs without faults, as far as its destructive steps allow. */
+    void compare(Check<W> check, Schedule schedule, EndState end) {
+        var destructive = schedule.steps().stream()
+                .filter(step -> fault(step).destroys())
+                .map(Schedule.Step::name)
+                .toList();
+        if (destructive.isEmpty()) {
+            check.requireAsWithoutFaults(end, edited, false);
+        }
+        if (edited.containsAll(destructive)) {
+            check.requireAsFresh(end, edited);
+        }
+    }
+
+    /**
+     * Begins a step, and returns what ends it.
+     *
+     * @param active the lasting faults that have begun and not ended
+     */
+    private Runnable begin(Sim sim, W world, Schedule.Step step, List<String> active) {
+        if (scenario.editNames().contains(step.name())) {
+            edited.add(step.name());
+        }
+        try {
+            return fault(step).harm().on(sim, world, step.choices());
+        } catch (SimulationFailure e) {
+            if (active.isEmpty() || !e.invariant().equals(Invariants.CONVERGES)) {
+                throw e;
+            }
+            throw new SimulationFailure(
+                    "a step does not wait for the operator",
+                    "the step \"" + step.name() + "\" waits for the operator, but " + active + " cannot end before the"
+                            + " step returns. Split it into edits that return at once, and wait with"
+                            + " ChaosScenario.eventually\n" + e.getMessage(),
+                    null);
+        }
+    }
+
+    private static Schedule.Step step(String name) {
+        return new Schedule.Step(Duration.ZERO, Duration.ZERO, 0, name);
     }
 
     /** Makes one edit, and waits until the expectations are true. */
     void edit(Sim sim, W world, String name) {
-        var step = new Schedule.Step(Duration.ZERO, Duration.ZERO, 0, name);
-        var unused = fault(step).harm().on(sim, world, step.choices());
+        var unused = begin(sim, world, step(name), List.of());
         converge(sim, world);
     }
 
     /** Builds the fixture, and waits until the expectations are true. */
     W start(Sim sim) {
+        W world = build(sim);
+        setUp(sim, world);
+        converge(sim, world);
+        return world;
+    }
+
+    private W build(Sim sim) {
         W world = scenario.begin(sim);
         present = world;
         OrphanCheck.in(sim, scenario.cluster(world));
@@ -129,31 +242,56 @@ final class ScenarioRun<W> {
                 throw new AssertionError(sim.escaped().get(0));
             }
         });
-        sim.describing(() -> "not true: " + String.join("; ", scenario.unmet(world)) + "\n");
-        var choices = new Schedule.Step(Duration.ZERO, Duration.ZERO, 0, "begin").choices();
-        scenario.setup().forEach(action -> action.on(sim, world, choices));
-        converge(sim, world);
+        scenario.cluster(world).server().observe(request -> {
+            if (request.changed() && !EndState.IGNORED.contains(request.resource())) {
+                lastChange = Optional.of(request);
+                lastChangeAt = sim.elapsed();
+            }
+        });
+        sim.describing(() -> describe(sim, world));
         return world;
+    }
+
+    private String describe(Sim sim, W world) {
+        boolean busy = sim.elapsed().minus(lastChangeAt).compareTo(SETTLED) < 0;
+        var unmet = scenario.unmet(world);
+        return (unmet.isEmpty() ? "" : "not true: " + String.join("; ", unmet) + "\n")
+                + ClusterDiagnosis.of(scenario.cluster(world))
+                + (busy
+                        ? "advice: objects still change. If that needs more time, call ChaosScenario.convergesWithin\n"
+                        : "");
+    }
+
+    private void setUp(Sim sim, W world) {
+        var choices = step("begin").choices();
+        scenario.setup().forEach(action -> action.on(sim, world, choices));
     }
 
     /** Waits until the expectations are true. */
     void converge(Sim sim, W world) {
-        sim.eventually(CONVERGED, scenario.expected(), () -> scenario.isAsExpected(world));
+        sim.eventually(scenario.convergence(), scenario.expected(), () -> scenario.isAsExpected(world));
     }
 
     private EndState finish(Sim sim, W world) {
         converge(sim, world);
         sim.pass(SETTLED);
-        sim.eventually(CONVERGED, "the operator runs again", sim::operatorRuns);
+        if (scenario.hasPeriodicWork()) {
+            sim.endInjectionHere(); // else faults would go on during the steady state
+        }
+        sim.eventually(scenario.convergence(), "the operator runs again", sim::operatorRuns);
         sim.pass(SETTLED);
-        sim.quiet(QUIET);
+        sim.quiet(scenario.quiet());
         converge(sim, world);
         var forbidden = scenario.cluster(world).roleUse().forbidden();
         if (!forbidden.isEmpty()) {
             throw new SimulationFailure(
                     Invariants.PERMISSIONS, "the operator's roles do not allow: " + forbidden, null);
         }
-        return EndState.of(scenario.cluster(world));
+        return state(world);
+    }
+
+    private EndState state(W world) {
+        return EndState.of(scenario.cluster(world), scenario.exclusions());
     }
 
     private List<Turn> turns(Schedule schedule) {
@@ -177,8 +315,11 @@ final class ScenarioRun<W> {
         return fault;
     }
 
-    /** Whether a step of the schedule destroys something for good. */
-    boolean isDestructive(Schedule schedule) {
-        return schedule.steps().stream().anyMatch(step -> fault(step).destroys());
+    /** Runs the scenario's cleanup. */
+    @Override
+    public void close() {
+        if (present != null) {
+            scenario.end(present);
+        }
     }
 }

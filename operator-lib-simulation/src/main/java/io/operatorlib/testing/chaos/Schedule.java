@@ -28,6 +28,9 @@ record Schedule(List<Step> steps) {
     /** The power of two of the longest time, in milliseconds, between an edit and a fault during its consequences. */
     private static final int AFTER_MILLIS_LOG2 = 15;
 
+    /** The power of two of the longest time, in milliseconds, between an edit and one that overtakes it. */
+    private static final int OVERTAKING_MILLIS_LOG2 = 10;
+
     /** One fault begins in the last two tenths of the time, so that faults are spread over all of it. */
     private static final int LATE = 8;
 
@@ -124,6 +127,35 @@ record Schedule(List<Step> steps) {
                                 : random.nextInt(SHORTEST_MILLIS, LONG_MILLIS)),
                 random.nextInt(1_000_000),
                 names.get(random.nextInt(names.size())));
+    }
+
+    /** This schedule with one more step, after those that begin at the same time. */
+    Schedule with(Step step) {
+        var more = new ArrayList<>(steps);
+        more.add(step);
+        more.sort(Comparator.comparing(Step::at));
+        return new Schedule(more);
+    }
+
+    /** This schedule with half of its edits moved right behind the edit before; half of those get late watch events. */
+    Schedule overtaking(List<String> edits) {
+        var moved = this;
+        Step before = null;
+        for (Step edit : only(edits).steps()) {
+            var random = new SplittableRandom(edit.choice());
+            if (before == null || random.nextBoolean()) {
+                before = edit;
+                continue;
+            }
+            if (random.nextBoolean()) {
+                long begin = Math.max(0, before.at().toMillis() - 1);
+                moved = moved.with(step(random, List.of(BuiltInFaults.WATCHES_LATE), begin));
+            }
+            long gap = random.nextLong(2L << random.nextInt(OVERTAKING_MILLIS_LOG2));
+            before = new Step(before.at().plusMillis(gap), edit.lasts(), edit.choice(), edit.name());
+            moved = moved.without(List.of(edit)).with(before);
+        }
+        return moved;
     }
 
     /** This schedule without these steps. */

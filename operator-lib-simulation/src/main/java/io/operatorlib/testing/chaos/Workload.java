@@ -76,7 +76,7 @@ public final class Workload<W> {
     }
 
     /** The same as {@link ChaosScenario#eventually}. */
-    public Workload<W> desired(String what, Predicate<W> wish) {
-        return new Workload<>(scenario.eventually(what, wish));
+    public Workload<W> desired(String what, Predicate<W> holds) {
+        return new Workload<>(scenario.eventually(what, holds));
     }
 }

@@ -60,8 +60,14 @@ record ConversionCheck(int objects, long seed) {
         }
     }
 
-    /** A smaller object counts only if it violates the law in the same way: the text before the colon is the same. */
+    /**
+     * A smaller object counts only if it violates the law in the same way: the text before the colon is the same. If it
+     * cannot be converted, the reason must be the same but for list indices: otherwise it may just lack a required field.
+     */
     private static boolean alike(String again, String broken) {
+        if (broken.startsWith(ConversionLaws.NOT_CONVERTED)) {
+            return again.replaceAll("\\[\\d+]", "").equals(broken.replaceAll("\\[\\d+]", ""));
+        }
         return again.substring(0, again.indexOf(':') + 1).equals(broken.substring(0, broken.indexOf(':') + 1));
     }
 }

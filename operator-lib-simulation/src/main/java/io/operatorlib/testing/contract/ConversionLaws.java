@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param annotation the annotation that preserves the fields that the other version cannot express
  */
 record ConversionLaws(To convert, String annotation) {
+    /** The beginning of the violation by an object that the conversion refuses. */
+    static final String NOT_CONVERTED = "the object cannot be converted: ";
+
     /** The conversion to test. */
     @FunctionalInterface
     interface To {
@@ -37,7 +40,7 @@ record ConversionLaws(To convert, String annotation) {
         try {
             return law.apply(object);
         } catch (ConversionException e) {
-            return Optional.of("the object cannot be converted: " + e.getMessage());
+            return Optional.of(NOT_CONVERTED + e.getMessage());
         } catch (RuntimeException e) {
             return Optional.of("the conversion throws " + e);
         }

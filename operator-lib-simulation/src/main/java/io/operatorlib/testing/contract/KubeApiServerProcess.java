@@ -90,7 +90,12 @@ public final class KubeApiServerProcess implements AutoCloseable {
                 .setVerifyingSsl(false)
                 .setAuthentication(new AccessTokenAuthentication(TOKEN))
                 .build());
-        awaitReady();
+        try {
+            awaitReady();
+        } catch (InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     /** A client with all permissions. */
@@ -117,10 +122,15 @@ public final class KubeApiServerProcess implements AutoCloseable {
 
     private void run(String... command) throws IOException {
         String name = Path.of(command[0]).getFileName().toString();
-        processes.add(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(dir.resolve(name + ".log").toFile())
-                .start());
+        try {
+            processes.add(new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(dir.resolve(name + ".log").toFile())
+                    .start());
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
     }
 
     private void awaitReady() throws IOException, InterruptedException {

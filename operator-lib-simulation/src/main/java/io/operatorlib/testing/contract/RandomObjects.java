@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /**
  * Generates random objects of a kind that its schema allows, some with unknown fields.
@@ -127,9 +128,18 @@ final class RandomObjects {
     private JsonObject object(JsonObject of) {
         var object = new JsonObject();
         var required = Json.list(of, "required");
-        for (var member : Json.object(of, "properties").entrySet()) {
+        var members = List.copyOf(Json.object(of, "properties").entrySet());
+        if (!members.isEmpty() && Json.number(0, of, "maxProperties") == 1) { // a sealed interface
+            var variant = members.get(random.nextInt(members.size()));
+            object.add(variant.getKey(), value(variant.getValue().getAsJsonObject()));
+            return object;
+        }
+        for (var member : members) {
+            JsonObject field = member.getValue().getAsJsonObject();
             if (required.contains(new JsonPrimitive(member.getKey())) || random.nextInt(3) == 0) {
-                object.add(member.getKey(), value(member.getValue().getAsJsonObject()));
+                object.add(member.getKey(), value(field));
+            } else if (field.has("default")) {
+                object.add(member.getKey(), defaulted(field.get("default").deepCopy(), field));
             }
         }
         if (Json.at(of, "additionalProperties") instanceof JsonObject values) {
@@ -141,6 +151,26 @@ final class RandomObjects {
             object.add("any" + random.nextInt(3), anything(2));
         }
         return object;
+    }
+
+    /** Adds the defaults inside of a value, as the API server does before it asks for a conversion. */
+    private static JsonElement defaulted(JsonElement value, JsonObject of) {
+        if (value instanceof JsonArray array) {
+            array.forEach(entry -> defaulted(entry, Json.object(of, "items")));
+        } else if (value instanceof JsonObject object) {
+            JsonObject fields = Json.object(of, "properties");
+            for (String name : fields.keySet()) {
+                JsonElement fallback = Json.at(fields, name, "default");
+                if (fallback != null && !object.has(name)) {
+                    object.add(name, fallback.deepCopy());
+                }
+            }
+            object.asMap()
+                    .forEach((name, inner) -> defaulted(
+                            inner,
+                            fields.has(name) ? Json.object(fields, name) : Json.object(of, "additionalProperties")));
+        }
+        return value;
     }
 
     private JsonArray array(JsonObject of) {
@@ -173,6 +203,7 @@ final class RandomObjects {
                         .plus(Duration.ofSeconds(random.nextLong(2_000_000_000)))
                         .toString();
             case "date" -> "2017-11-28";
+            case "uuid" -> new UUID(random.nextLong(), random.nextLong()).toString();
             case "byte" -> "AAEC";
             default -> "";
         };

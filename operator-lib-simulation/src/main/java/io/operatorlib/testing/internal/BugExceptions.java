@@ -1,6 +1,11 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.testing.SimPorts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells exceptions that reveal a bug of a program, such as a {@code NullPointerException}, from those that report what an
@@ -9,6 +14,9 @@ import java.util.Set;
 final class BugExceptions {
     /** The packages of exceptions that no client throws because of a server's answer. */
     private static final Set<String> LANGUAGE = Set.of("java.lang", "java.util");
+
+    /** The JDK's packages through which every network client goes. */
+    private static final List<String> SOCKETS = List.of("java.net.", "sun.nio.ch.", "jdk.internal.net.");
 
     private BugExceptions() {}
 
@@ -22,6 +30,21 @@ final class BugExceptions {
             }
         }
         return true;
+    }
+
+    /** A line of advice if the exception comes from a real network client that bypasses the simulation; else empty. */
+    static String advice(Throwable thrown) {
+        var classes = new ArrayList<String>();
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException) {
+                Stream.of(cause.getStackTrace()).forEach(frame -> classes.add(frame.getClassName()));
+            }
+        }
+        boolean network = classes.stream().anyMatch(name -> SOCKETS.stream().anyMatch(name::startsWith));
+        return network && !classes.contains(SimPorts.class.getName())
+                ? "advice: the operator uses a real network client. Give it a simulated one, or start a server in the"
+                        + " fixture and make each request inside SimPorts.call or SimPorts.effect\n"
+                : "";
     }
 
     /** The code position that threw an exception; empty if it is not known. */

@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Crashed;
+import io.operatorlib.testing.SimulationFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Effects {
     private static final int CONFLICT = 409;
 
+    /** The most effects that a report names. */
+    private static final int SHOWN = 5;
+
     private final Kernel kernel;
     private final List<CrashPoint> points;
     private final List<String> tried;
@@ -31,6 +35,7 @@ public final class Effects {
     private final Predicate<ApiRequest> counts;
     private final Optional<RepeatedEffects> repeated;
     private int before;
+    private int last = Integer.MAX_VALUE;
     private Duration restart = Duration.ZERO;
 
     /** The effects of a program that is not the operator. */
@@ -130,7 +135,7 @@ public final class Effects {
         if (status == CONFLICT
                 && request.method() == ApiRequest.Method.POST
                 && request.path().endsWith("/events")) {
-            repeatedEvents.add(request.path());
+            repeatedEvents.add(request.toString());
         }
         repeated.ifPresent(all -> all.wrote(request, status, answer, counts(request)));
     }
@@ -165,22 +170,45 @@ public final class Effects {
         before = done.size();
     }
 
-    /** The number of excluded effects. */
+    /** Excludes the effects from now on from the crash points. */
+    public void endHere() {
+        last = done.size();
+    }
+
+    /** The number of excluded effects at the beginning. */
     public int before() {
         return before;
     }
 
-    /**
-     * The number of effects so far, without Events that existed already. A restarted operator emits those again that
-     * are still in its plans, and the API server refuses them.
-     */
-    public int changes() {
-        return done.size() - repeatedEvents.size();
+    /** The effects up to the last crash point. */
+    public List<String> untilEnd() {
+        return done.stream().limit(last).toList();
     }
 
-    /** The number of effects so far. */
-    public int count() {
-        return done.size();
+    /**
+     * Runs something during which the operator must have no effect, except those that it repeats on purpose. Events that
+     * existed already do not count: a restarted operator emits those again that are still in its plans.
+     */
+    public void requireNoneDuring(Runnable run) {
+        int effects = done.size();
+        int events = repeatedEvents.size();
+        run.run();
+        var written = new ArrayList<>(done.subList(effects, done.size()));
+        repeatedEvents.subList(events, repeatedEvents.size()).forEach(written::remove);
+        repeated.ifPresent(all -> written.removeIf(all::isIntended));
+        if (!written.isEmpty()) {
+            List<String> distinct = written.stream()
+                    .map(effect -> effect.replaceFirst("[?][{].*", ""))
+                    .distinct()
+                    .limit(SHOWN)
+                    .toList();
+            throw new SimulationFailure(
+                    Invariants.NO_IDLE_WRITES,
+                    "the operator wrote in a steady state: " + distinct + ", " + written.size() + " in all\n"
+                            + "advice: if this is periodic work, declare it: ignoreEffects(\"" + distinct.get(0)
+                            + "\")",
+                    null);
+        }
     }
 
     /** How long the operator is down after an injected crash. */

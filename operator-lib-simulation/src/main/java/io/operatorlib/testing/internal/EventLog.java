@@ -62,7 +62,7 @@ final class EventLog {
 
     /** A digest of a text. */
     static long digest(String text) {
-        return digest(FNV_BASIS, text);
+        return ((long) text.length() << 32) ^ FNV_BASIS ^ Integer.toUnsignedLong(text.hashCode());
     }
 
     long hash() {

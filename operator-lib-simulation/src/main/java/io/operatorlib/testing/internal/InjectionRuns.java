@@ -40,6 +40,9 @@ public final class InjectionRuns {
     /** Lines of the event log in a failure's message. */
     private static final int LINES = 40;
 
+    /** The point in a replay option that stands for the run without faults. */
+    private static final String NO_FAULT = "0";
+
     private final String name;
     private final long seed;
     private final int every;
@@ -90,7 +93,7 @@ public final class InjectionRuns {
         var points = new ArrayList<>(moments.points());
         replayed()
                 .ifPresentOrElse(
-                        wanted -> points.removeIf(point -> !point.toString().startsWith(wanted)),
+                        wanted -> points.removeIf(point -> !selects(wanted, point)),
                         () -> points.removeIf(point ->
                                 (point.number() - moments.before() - 1) % Integer.getInteger(EVERY, every) != 0));
         var failures = play(points, moments.all());
@@ -107,13 +110,25 @@ public final class InjectionRuns {
                 Duration.ofNanos(System.nanoTime() - begin));
     }
 
+    /** Whether a replay option means this point. A number alone means all ways of that number, so 1 is not 12. */
+    private static boolean selects(String wanted, InjectionPoint point) {
+        return point.toString().startsWith(wanted.matches("\\d+") ? wanted + ":" : wanted);
+    }
+
+    /** The command that replays one run, {@code scenario/seed/point}. */
+    public static String replayCommand(String run) {
+        return ReplayCommand.with("-D" + REPLAY + "=" + ReplayCommand.quoted(run));
+    }
+
     private Moments faultFree(Function<Sim, Moments> of) {
         var moments = new ArrayList<Moments>(1);
         var failure = play(new SimThreads(), Optional.empty(), sim -> moments.add(of.apply(sim)));
         if (failure.isPresent()) {
+            var lines = new ArrayList<>(failure.get().lines().toList());
+            lines.add(1, "  replay: " + replayCommand(name + "/" + seed + "/" + NO_FAULT));
             throw new SimulationFailure(
                     Invariants.CONVERGES,
-                    "scenario \"" + name + "\" fails without any fault, seed " + seed + ": " + failure.get(),
+                    "scenario \"" + name + "\" fails without any fault, seed " + seed + ": " + String.join("\n", lines),
                     null);
         }
         return moments.get(0);
@@ -159,7 +174,13 @@ public final class InjectionRuns {
      * @return why the run failed; empty if it succeeded
      */
     private Optional<String> play(SimThreads threads, Optional<InjectionPoint> point, Consumer<Sim> read) {
-        boolean printed = point.isPresent() && replayed().isPresent();
+        return MutedLogs.during(() -> playOnce(threads, point, read));
+    }
+
+    private Optional<String> playOnce(SimThreads threads, Optional<InjectionPoint> point, Consumer<Sim> read) {
+        boolean printed = replayed()
+                .filter(wanted -> point.isPresent() || wanted.equals(NO_FAULT))
+                .isPresent();
         var sim = start.run(threads, seed, point, printed ? stdout()::println : null);
         @Nullable String failure = null;
         try {

@@ -9,6 +9,7 @@ public final class Invariants {
     public static final String NO_UNCAUGHT_EXCEPTION = "no exception ends a thread";
     public static final String NO_ESCAPED_EXCEPTION = "no exception escapes a reconciler";
     public static final String SAME_STATE = "the final state is the same as without faults";
+    public static final String SAME_AS_FRESH = "the final state is the same as after a fresh start";
     public static final String SAME_CREATIONS = "no more objects are created than without faults";
     public static final String NO_ORPHANS = "nothing is created for a deleted owner";
     public static final String ONE_LEADER = "only the leader writes";

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /**
  * One run of a simulated process, from its start to its crash. After the crash its threads unwind at their next simulated
@@ -19,6 +20,7 @@ public final class ProcessRun {
     private final List<Actor> held = new ArrayList<>();
     private Duration clockAhead = Duration.ZERO;
     private boolean frozen;
+    private Supplier<String> lastException = () -> "";
     private boolean crashed;
 
     /** A process that has started. Its threads are forked by its scheduler. */
@@ -91,5 +93,15 @@ public final class ProcessRun {
     /** Adds a handler that runs right after a crash. */
     public void whenCrashed(Runnable action) {
         whenCrashed.add(action);
+    }
+
+    /** Records an exception that the program threw and a library caught. */
+    void caught(String where, Throwable thrown) {
+        lastException = () -> "last exception: " + where + " threw " + thrown + "\n" + BugExceptions.advice(thrown);
+    }
+
+    /** Lines about the last such exception, for a report; empty if there was none. */
+    public String lastException() {
+        return lastException.get();
     }
 }

@@ -17,13 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds an object or an external system that an operator changes again and again while nothing else changes.
  *
  * <p><b>Flow.</b> Each effect is counted by its target. Everything that can be a reason for another effect resets the counts:
- * a watch event about a write of somebody else, another answer of an external system, a target that was not changed before, a
+ * a watch event about a write of another client, another answer of an external system, a target that was not changed before, a
  * refused request, an exception, a fault, a restart.
  *
  * <p><b>Limits.</b> Leases and Events are written again and again on purpose, and are not counted.
@@ -47,6 +48,7 @@ public final class RepeatedEffects {
     private final Map<String, Optional<Object>> answers = new HashMap<>();
     private final Map<String, Deque<Long>> times = new HashMap<>();
     private final Map<String, JsonObject> last = new HashMap<>();
+    private final List<Pattern> intended = new ArrayList<>();
     private long disturbances;
     private boolean allowed;
     private Optional<String> violation = Optional.empty();
@@ -67,6 +69,16 @@ public final class RepeatedEffects {
         violation = Optional.empty();
     }
 
+    /** Accepts the repetition of the effects that match a {@link Wildcard} pattern. */
+    public void allow(String pattern) {
+        intended.add(Pattern.compile(Wildcard.regex(pattern) + "(\\?.*)?"));
+    }
+
+    /** Whether an effect is repeated on purpose. The query of a request is ignored. */
+    boolean isIntended(String effect) {
+        return intended.stream().anyMatch(pattern -> pattern.matcher(effect).matches());
+    }
+
     /**
      * Records a write that the API server has answered.
      *
@@ -85,6 +97,7 @@ public final class RepeatedEffects {
                 || !(object.get("metadata") instanceof JsonObject meta)) {
             return; // a server of a test that answers something else
         }
+        boolean onPurpose = !intended.isEmpty() && isIntended(request.toString());
         var name = name(object) + (request.path().endsWith("/status") ? "'s status" : "");
         if (request.method() == ApiRequest.Method.DELETE) {
             var parts = request.path().split("/", -1);
@@ -94,7 +107,7 @@ public final class RepeatedEffects {
         }
         var version = text(meta, "resourceVersion");
         boolean changed = ownVersions.add(version);
-        if (!changed || !counts || Set.of("Lease", "Event").contains(text(object, "kind"))) {
+        if (!changed || !counts || onPurpose || Set.of("Lease", "Event").contains(text(object, "kind"))) {
             return;
         }
         var before = last.put(name, object);
@@ -124,6 +137,9 @@ public final class RepeatedEffects {
 
     /** Records a call that has changed an external system. */
     void acted(String what) {
+        if (isIntended(what)) {
+            return;
+        }
         changed(what).ifPresent(how -> violated("\"" + what + "\" was carried out " + how));
     }
 
@@ -150,9 +166,9 @@ public final class RepeatedEffects {
 
     private void violated(String what) {
         if (!allowed && violation.isEmpty()) {
-            violation = Optional.of(
-                    what + " Does the plan contain the current time, a counter or a random value,"
-                            + " or repeat an action whose effect shows late? If that is intended, call Sim.allowRepeatedEffects().");
+            violation = Optional.of(what + " Does the plan contain the current time, a counter or a random value,"
+                    + " or repeat an action whose effect shows late? If that is intended, call"
+                    + " ChaosScenario.ignoreEffects or Sim.allowRepeatedEffects().");
             kernel.changed();
         }
     }

@@ -19,6 +19,11 @@ public final class ReplayCommand {
         return "mvn test " + (test.isEmpty() || test.equals(CONTRACT) ? "" : "-Dtest=" + test + " ") + properties;
     }
 
+    /** Text as one word of a shell's command line. */
+    public static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+
     /** The class whose method was called by reflection, as JUnit calls tests; empty if there is none. */
     private static String testClass(List<StackTraceElement> stack) {
         var last = "";

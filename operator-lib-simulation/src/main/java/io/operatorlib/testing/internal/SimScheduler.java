@@ -62,6 +62,7 @@ final class SimScheduler implements Scheduler {
     @Override
     public void caught(String where, Throwable thrown) {
         kernel.enter(incarnation);
+        incarnation.caught(where, thrown);
         kernel.caught(where, thrown);
     }
 

@@ -42,7 +42,7 @@ public final class SimThreads {
         private volatile boolean closed;
 
         Worker(int number) {
-            thread = new Thread(this, "sim-" + number);
+            thread = new Thread(MutedLogs.inherited(this), "sim-" + number);
             thread.setDaemon(true);
         }
 

@@ -21,6 +21,7 @@ public final class WatchEventLog {
     private final List<String> seen = new ArrayList<>();
     private OptionalLong oldRevision = OptionalLong.empty();
     private int before;
+    private int last = Integer.MAX_VALUE;
     private boolean quiet;
 
     /**
@@ -56,7 +57,17 @@ public final class WatchEventLog {
         quiet = false;
     }
 
-    /** The number of excluded events. */
+    /** Excludes the events from now on from the events that can be missed. */
+    public void endHere() {
+        last = seen.size();
+    }
+
+    /** The events up to the last one that can be missed. */
+    public List<String> untilEnd() {
+        return seen.stream().limit(last).toList();
+    }
+
+    /** The number of excluded events at the beginning. */
     public int before() {
         return before;
     }

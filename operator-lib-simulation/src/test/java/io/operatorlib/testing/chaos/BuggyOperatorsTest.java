@@ -50,6 +50,7 @@ class BuggyOperatorsTest {
         assertThat(told.lines().limit(10))
                 .anyMatch(line -> line.startsWith("scenario \"" + operator + "\" failed with seed "))
                 .anyMatch(line -> line.startsWith("  replay: mvn test -Dtest=BuggyOperatorsTest "))
+                .anyMatch(line -> line.contains("/kitchen"))
                 .anyMatch(line -> steps.isEmpty() || line.endsWith(steps.get(0).name()))
                 .anyMatch(line -> line.contains("-Doperatorlib.chaos.replay='" + operator + "/"))
                 .anyMatch(line -> line.contains(files.get(0).toString()));

@@ -97,7 +97,11 @@ class FailurePageInBrowserTest {
                 141 1 1 paint it white""");
         var lines = new ArrayList<String>();
         var scenario = BuggyOperator.SOUND.scenario();
-        var result = RunResult.of(scenario, new FaultFreeRuns<>(scenario), 1, schedule, lines::add);
+        var result = RunResult.of(
+                new Check<>(scenario.name(), scenario, List.of(FaultFreeRuns.Timing.CONVERGED)),
+                1,
+                schedule,
+                lines::add);
         assertThat(result.violated()).isEmpty();
         assertThat(lines)
                 .anyMatch(line -> line.contains("event delivered late: "))

@@ -83,7 +83,7 @@ class MissedEventsTest {
     }
 
     private static boolean onePart(SimCluster cluster) {
-        var wished = cluster.get(KITCHEN).map(room -> colour(room, "spec"));
+        var desired = cluster.get(KITCHEN).map(room -> colour(room, "spec"));
         var parts = cluster.list(MAPS).stream()
                 .filter(map -> map.getAsJsonObject("metadata")
                         .get("name")
@@ -91,7 +91,7 @@ class MissedEventsTest {
                         .startsWith("kitchen-"))
                 .map(map -> colour(map, "data"))
                 .toList();
-        return wished.isPresent() && parts.equals(List.of(wished.get()));
+        return desired.isPresent() && parts.equals(List.of(desired.get()));
     }
 
     private static String colour(JsonObject object, String part) {

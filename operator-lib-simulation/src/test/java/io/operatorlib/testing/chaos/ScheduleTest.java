@@ -14,6 +14,19 @@ class ScheduleTest {
     }
 
     @Test
+    void overtakingEditsAreTheSameEditsAndCanBeReplayed() {
+        var edits = List.of("grow");
+        for (long seed = 0; seed < 200; seed++) {
+            var hurried = drawn(seed).overtaking(edits);
+            assertThat(Schedule.parse(hurried.toString())).isEqualTo(hurried);
+            assertThat(hurried.only(edits).steps().stream().map(Schedule.Step::choice))
+                    .containsExactlyElementsOf(drawn(seed).only(edits).steps().stream()
+                            .map(Schedule.Step::choice)
+                            .toList());
+        }
+    }
+
+    @Test
     void theSameSeedDrawsTheSameSchedule() {
         assertThat(drawn(7)).isEqualTo(drawn(7)).isNotEqualTo(drawn(8));
         assertThat(drawn(7).steps()).hasSize(34);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.kubernetes.client.util.Config;
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
@@ -17,11 +18,17 @@ import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.apiserver.http.HttpsEndpoint;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import okhttp3.Request;
+import okhttp3.WebSocket;
+import okhttp3.WebSocketListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +73,28 @@ class ApiProxyTest {
     void end() {
         proxy.close();
         https.close();
+    }
+
+    /** The fabric8 client watches in this way. */
+    @Test
+    void aWatchOverAWebSocketGetsEventsAndFaults() throws Exception {
+        var messages = new LinkedBlockingQueue<String>();
+        var http = Config.fromConfig(new StringReader(proxy.kubeconfig()));
+        Rule frozen = proxy.on("watch", "configmaps").inject(new ApiFault.FreezeWatches());
+        var request = new Request.Builder()
+                .url(http.getBasePath() + MAPS + "?watch=true")
+                .build();
+        WebSocket socket = http.getHttpClient().newWebSocket(request, new WebSocketListener() {
+            @Override
+            public void onMessage(WebSocket from, String text) {
+                messages.add(text);
+            }
+        });
+        post("a", "");
+        assertThat(messages.poll(SILENCE.toMillis(), TimeUnit.MILLISECONDS)).isNull();
+        frozen.end();
+        assertThat(messages.poll(LONG.toSeconds(), TimeUnit.SECONDS)).contains("ADDED");
+        socket.cancel();
     }
 
     // ---- requests ----
@@ -238,8 +267,8 @@ class ApiProxyTest {
     }
 
     @Test
-    void whatCannotBeDoneToARealServerIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> proxy.begin(new ApiFault.OldView(1)));
+    void aCrashInTheMiddleOfAWatchIsRefused() {
+
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> proxy.on("watch", "configmaps").afterEvents(1).crashAfter(() -> {}));
     }

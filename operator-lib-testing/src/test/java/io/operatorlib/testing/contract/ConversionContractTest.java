@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
+import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.conversion.Websites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +98,53 @@ class ConversionContractTest {
         assertThat(complaints).isNotEmpty().allSatisfy(complaint -> {
             assertThat(complaint).contains("no such motto");
             assertThat(smallest(complaint).keySet()).containsExactly("motto");
+        });
+    }
+
+    sealed interface Storage {}
+
+    record Disk(String path) implements Storage {}
+
+    record Bucket(@Default("3") int retries) implements Storage {}
+
+    record Shop(
+            String title,
+            @Default("1") int servers,
+            Storage storage,
+            UUID id,
+            @Default("{}") Bucket backups) {}
+
+    record Sign(String title, int width) {}
+
+    private static <S> List<String> complaints(Class<S> spec, UnaryOperator<S> converter) {
+        Conversion<?, ?> conversion = Conversion.hub(Kind.of("example.com", "v2", "Shop", spec, Sign.class))
+                .spoke(Kind.of("example.com", "v1", "Shop", spec, Sign.class), converter, converter);
+        return complaints(new ConversionContract() {
+            @Override
+            public Conversion<?, ?> conversion() {
+                return conversion;
+            }
+
+            @Override
+            public int objects() {
+                return 200;
+            }
+        });
+    }
+
+    @Test
+    void defaultsSealedInterfacesAndUuidsSurviveAConversionThatChangesNothing() {
+        assertThat(complaints(Shop.class, shop -> shop)).isEmpty();
+    }
+
+    @Test
+    void theSmallestObjectKeepsItsRequiredFields() {
+        var complaints = complaints(Sign.class, sign -> {
+            throw new IllegalStateException("too wide");
+        });
+        assertThat(complaints).isNotEmpty().allSatisfy(complaint -> {
+            assertThat(complaint).contains("too wide");
+            assertThat(smallest(complaint).keySet()).containsExactly("title", "width");
         });
     }
 

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,24 @@ class EmbeddedOperatorTest {
                     .contains("permission is missing: list greetings.demo.operatorlib.io")
                     .contains("permission is missing: watch configmaps");
             assertThat(served.get(0).httpAddress()).isEmpty();
+        }
+    }
+
+    @Test
+    void twoOperatorsOfOneProcessWorkAndStopIndependently() throws InterruptedException {
+        try (var world = new World()) {
+            var api = world.sim.client(world.server.as(Caller.ADMIN));
+            var served = Stream.of("default", "kube-public")
+                    .map(namespace -> OPERATOR.namespaces(List.of(namespace))
+                            .withoutHttpServer()
+                            .serve(OperatorEnvironment.of(api, world.sim.scheduler())))
+                    .toList();
+            world.sim.eventually(
+                    World.SOON, "both are ready", () -> served.stream().allMatch(RunningOperator::ready));
+            assertThat(served.get(1).stop(World.SOON)).isTrue();
+            world.greet("hello", "a");
+            world.settle("hello");
+            assertThat(served).extracting(RunningOperator::ready).containsExactly(true, false);
         }
     }
 

@@ -1,13 +1,17 @@
 package io.operatorlib.testing.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.testing.ApiFault.Refuse;
 import io.operatorlib.testing.engine.World.GreetingStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +43,40 @@ class RetryTest {
                 code,
                 reason,
                 retryAfter);
+    }
+
+    @Test
+    void aControllerCanHaveItsOwnDelays() {
+        try (var world = new World()) {
+            var attempts = new ArrayList<Duration>();
+            world.greet("hello", "a");
+            world.start(Operator.named("greeter")
+                    .options(ControllerOptions.of(World.GREETING)
+                            .retryDelays(Duration.ofSeconds(30), Duration.ofMinutes(3)))
+                    .controller(Controller.of(World.GREETING).reconcile(seen -> {
+                        attempts.add(world.sim.elapsed());
+                        throw new IllegalStateException("not yet");
+                    })));
+            world.sim.pass(TEN_MINUTES);
+            assertThat(attempts)
+                    .extracting(at -> at.minus(attempts.get(0)).toSeconds())
+                    .containsExactly(0L, 30L, 90L, 210L, 390L, 570L);
+        }
+    }
+
+    @Test
+    void optionsThatCannotWorkAreRefused() {
+        var options = ControllerOptions.of(World.GREETING);
+        assertThatThrownBy(() -> options.retryDelays(Duration.ZERO, TEN_MINUTES))
+                .hasMessageContaining("1 ms <= first");
+        assertThatThrownBy(() -> options.retryDelays(TEN_MINUTES, Duration.ofSeconds(1)))
+                .hasMessageContaining("first <= longest");
+        try (var world = new World()) {
+            assertThatThrownBy(() -> Operator.named("greeter")
+                            .options(options)
+                            .start(world.sim.ports().environment()))
+                    .hasMessageContaining("but no controller");
+        }
     }
 
     @Test

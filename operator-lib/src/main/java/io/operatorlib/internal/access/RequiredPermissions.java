@@ -60,12 +60,17 @@ public final class RequiredPermissions {
             add(SECRETS, "", "", Need.ALWAYS, List.of("create"));
             add(SECRETS, "", server.secret(), Need.ALWAYS, List.of("get", "update"));
         }
-        if (!server.service().isEmpty()) {
+        if (!server.service().isEmpty() && !server.conversions().isEmpty()) {
             add(SLICES, "", "", Need.ALWAYS, List.of("list"));
         }
         server.conversions()
                 .forEach(conversion -> add(KindRef.of(conversion.hub()), "", "", Need.ALWAYS, List.of("create")));
         return this;
+    }
+
+    /** Adds verbs that are always needed, for the object with this name; with an empty name, for all objects. */
+    public void require(KindRef kind, String object, List<String> verbs) {
+        add(kind, "", object, Need.ALWAYS, verbs);
     }
 
     /** The permissions with this need. */

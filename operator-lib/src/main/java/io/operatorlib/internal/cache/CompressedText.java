@@ -28,6 +28,11 @@ final class CompressedText {
         return plain.length < SHORTEST_DEFLATED ? new CompressedText(plain, plain.length, false) : deflated(plain);
     }
 
+    static CompressedText plain(String text) {
+        byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+        return new CompressedText(plain, plain.length, false);
+    }
+
     private static CompressedText deflated(byte[] plain) {
         var deflater = new Deflater(Deflater.BEST_SPEED, true);
         try {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The pauses after failures of an informer, and its health. Pauses grow and have jitter, and are never shorter than the
@@ -101,13 +102,16 @@ final class Retries {
         Duration wait = own.compareTo(atLeast) < 0 ? atLeast.plus(own) : own;
         health =
                 new InformerHealth(query.kind().toString(), synced, failures, verb + ": " + why, false, health.since());
-        LOG.warn(
-                "an informer failed and will retry verb={} kind={} namespace={} in={} problem={}",
-                verb,
-                query.kind(),
-                query.namespace(),
-                wait,
-                why);
+        // the API server asks the first client of a new CRD to wait while it fills its cache
+        boolean expected = !synced && failures == 1 && !atLeast.isZero();
+        LOG.atLevel(expected ? Level.INFO : Level.WARN)
+                .log(
+                        "an informer failed and will retry verb={} kind={} namespace={} in={} problem={}",
+                        verb,
+                        query.kind(),
+                        query.namespace(),
+                        wait,
+                        why);
         pause(wait);
     }
 

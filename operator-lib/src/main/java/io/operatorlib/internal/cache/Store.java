@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Store {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
+
+    /** In a smaller store, compression costs CPU time and saves no memory that matters. */
+    private static final int UNCOMPRESSED_BYTES = 128 * 1024;
 
     private final String kind;
     private final Projection projection;
@@ -189,9 +193,18 @@ public final class Store {
      * logged.
      */
     Optional<StoredObject> read(JsonObject json) {
+        return read(json, CompressedText::of);
+    }
+
+    /** Like {@link #read(JsonObject)}, for one changed object, which is about to be decoded several times. */
+    Optional<StoredObject> readChanged(JsonObject json) {
+        return read(json, bytes() < UNCOMPRESSED_BYTES ? CompressedText::plain : CompressedText::of);
+    }
+
+    private Optional<StoredObject> read(JsonObject json, Function<String, CompressedText> storage) {
         try {
             dropUpdateEntries(json);
-            StoredObject object = StoredObject.of(json, projection);
+            StoredObject object = StoredObject.of(json, projection, storage);
             if (object.broken()) {
                 LOG.error("an object cannot be decoded kind={} object={}", kind, object.key());
             }

@@ -5,7 +5,9 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
+import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,11 @@ public final class StoredObject {
     private final long substance;
     private final CompressedText text;
     private final @Nullable String problem;
+
+    // weak, so that it costs no memory that anything else needs
+    private volatile @Nullable WeakReference<Decoded> decoded;
+
+    private record Decoded(Object type, Object value) {}
 
     private StoredObject(JsonObject json, CompressedText text, @Nullable String problem) {
         this.key = Json.key(json);
@@ -41,7 +48,7 @@ public final class StoredObject {
      * @throws CodecException if it has no name
      */
     public static StoredObject of(JsonObject json) {
-        return of(json, Projection.whole());
+        return of(json, Projection.whole(), CompressedText::of);
     }
 
     /**
@@ -50,12 +57,12 @@ public final class StoredObject {
      *
      * @throws CodecException if it has no name
      */
-    static StoredObject of(JsonObject json, Projection projection) {
+    static StoredObject of(JsonObject json, Projection projection, Function<String, CompressedText> storage) {
         if (Json.text(json, "metadata", "name").isEmpty()) {
             throw new CodecException("metadata.name", "is required");
         }
         try {
-            return new StoredObject(json, CompressedText.of(projection.of(json).toString()), null);
+            return new StoredObject(json, storage.apply(projection.of(json).toString()), null);
         } catch (RuntimeException e) {
             return new StoredObject(json, CompressedText.NOTHING, String.valueOf(e.getMessage()));
         }
@@ -117,6 +124,18 @@ public final class StoredObject {
             throw new CodecException("", problem);
         }
         return text.text();
+    }
+
+    /** Offers an immutable value that was decoded from this object to later readers, until the next garbage collection. */
+    public void share(Object type, Object value) {
+        decoded = new WeakReference<>(new Decoded(type, value));
+    }
+
+    /** The value of this type that an earlier reader has {@linkplain #share shared}; null if there is none. */
+    public @Nullable Object shared(Object type) {
+        var reference = decoded;
+        Decoded last = reference == null ? null : reference.get();
+        return last != null && last.type().equals(type) ? last.value() : null;
     }
 
     /**

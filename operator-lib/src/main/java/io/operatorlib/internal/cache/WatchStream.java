@@ -70,7 +70,7 @@ final class WatchStream {
         }
         brought++;
         version = next;
-        store.read(object).ifPresent(read -> store.apply(read.key(), there ? read : null, next));
+        store.readChanged(object).ifPresent(read -> store.apply(read.key(), there ? read : null, next));
         store.advance(next);
     }
 

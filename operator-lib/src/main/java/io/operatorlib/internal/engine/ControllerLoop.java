@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -15,8 +16,6 @@ import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
 import io.operatorlib.internal.engine.observe.CacheAccess;
-import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
@@ -76,7 +75,8 @@ final class ControllerLoop<S, T> {
         this.scheduler = context.scheduler;
         this.log = new LoopLog(name);
         this.metrics = new LoopMetrics(context.meters, name, controller.workers());
-        this.queue = new WorkQueue<>(scheduler, Backoff.RECONCILE, metrics);
+        this.queue = new WorkQueue<>(
+                scheduler, context.settings.of(controller.kind()).backoff(), metrics);
         this.state = new ControllerState<>(
                 controller,
                 context,
@@ -87,9 +87,8 @@ final class ControllerLoop<S, T> {
                 queue::addUnlessFailing);
         this.reconciler = new KeyReconciler<>(controller, context, state);
         this.workers = new Workers(scheduler, name, queue, this::begin, this::reconcile, this::late);
-        this.watchdog = new Watchdog(
-                () -> context.caches.of(state.observer.primary()).all(),
-                key -> !(queue.place(key) instanceof WorkQueue.Place.Nowhere));
+        this.watchdog =
+                new Watchdog(state.observer::selected, key -> !(queue.place(key) instanceof WorkQueue.Place.Nowhere));
         this.hangs = new HangReporter(scheduler, "report-" + name, this::reportHang);
         this.supervisor = new WorkerSupervisor(
                 scheduler, workers, hangs, WorkerSupervisor.shortestDeadline(controller), this::requeueLost);
@@ -97,6 +96,7 @@ final class ControllerLoop<S, T> {
         metrics.unreadable(state.observer::unreadable);
         this.events = new EventMapper<>(controller, state, queue, reasons);
         events.follow(context.caches);
+        context.namespaces.follow(namespace -> events.selectionChanged(context.caches, namespace));
         if (controller.reconciler() instanceof ImperativeReconciler<S, T> imperative) {
             imperative.attach(new CacheAccess(context.caches, context.codec));
         }
@@ -104,9 +104,9 @@ final class ControllerLoop<S, T> {
 
     /** Begins to reconcile. Called once, after all caches have synced. */
     void start() {
-        events.begin(context.caches);
-        state.facts.start("facts-" + name).ifPresent(tasks::add);
-        tasks.add(scheduler.fork("supervisor-" + name, supervisor::run));
+        events.begin();
+        state.facts.start(context.threads, "facts-" + name).ifPresent(tasks::add);
+        tasks.add(context.threads.fork("supervisor-" + name, supervisor::run));
         workers.start(controller.workers());
     }
 
@@ -114,12 +114,11 @@ final class ControllerLoop<S, T> {
      * Instead of {@link #start}: the calling thread reconciles each resource once, when its external state is known.
      */
     void once() throws InterruptedException {
-        var resources = context.caches.of(KindRef.of(controller.kind()));
-        var keys = resources.all().stream().map(StoredObject::key).toList();
+        var keys = state.observer.selected().stream().map(StoredObject::key).toList();
         keys.forEach(state.facts::track);
-        state.facts.start("facts-" + name).ifPresent(tasks::add);
+        state.facts.start(context.threads, "facts-" + name).ifPresent(tasks::add);
         for (ResourceKey key : keys) {
-            while (state.facts.asking(key) && resources.get(key).isPresent()) {
+            while (state.facts.asking(key) && state.observer.selected(key).isPresent()) {
                 scheduler.sleep(ASK);
             }
             ReconcileResult result = run(begin(key, Tracing.Trace.NONE));
@@ -127,6 +126,22 @@ final class ControllerLoop<S, T> {
                 log.failed(key, failed.failure(), result, Duration.ZERO);
             } else {
                 log.reconciled(key, result, Duration.ZERO);
+            }
+        }
+    }
+
+    Kind<S, T> kind() {
+        return controller.kind();
+    }
+
+    /** Handles an event from outside Kubernetes. Unknown keys are dropped, so the queue is limited by the cache. */
+    void trigger(ResourceKey key) {
+        if (state.observer.selected(key).isPresent()) {
+            reasons.note(key, "an external event has arrived");
+            scheduler.externalStateChanged("an event for " + key);
+            if (!state.facts.refresh(key)) {
+                state.repeatedWrites.changed(key);
+                queue.add(key);
             }
         }
     }

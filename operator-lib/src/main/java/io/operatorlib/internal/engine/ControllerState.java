@@ -30,7 +30,8 @@ final class ControllerState<S, T> {
             EngineContext context,
             Consumer<ResourceKey> factChanged,
             Consumer<ResourceKey> sameAfterAction) {
-        this.observer = new Observer<>(controller, context.codec, context.caches, context.client, context.scheduler);
+        this.observer = new Observer<>(
+                controller, context.codec, context.caches, context.namespaces, context.client, context.scheduler);
         this.facts = new FactLoop<>(
                 controller, context.scheduler, observer, outcomes, causing(factChanged), causing(sameAfterAction));
         this.pendingWrites = new PendingWrites(context.caches);

@@ -1,14 +1,17 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.leader.Elector;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,6 +49,7 @@ public final class ElectedEngine implements RunningOperator {
 
     private final Supplier<Engine> engines;
     private final Elector elector;
+    private final ThreadDeaths electorThreads;
     private final Scheduler scheduler;
     private volatile Engine engine;
     private volatile Duration drain = HAND_OVER;
@@ -56,7 +60,9 @@ public final class ElectedEngine implements RunningOperator {
         this.engines = engines;
         this.scheduler = ports.scheduler();
         this.engine = engines.get().start();
-        this.elector = Elector.start(election, ports, this::work, () -> engine.ready() && engine.healthy());
+        this.electorThreads = new ThreadDeaths(scheduler);
+        var watched = OperatorEnvironment.of(ports.kubeApi(), electorThreads).meterRegistry(ports.meterRegistry());
+        this.elector = Elector.start(election, watched, this::work, () -> engine.ready() && engine.healthy());
     }
 
     private void work(Leadership leadership) {
@@ -119,13 +125,27 @@ public final class ElectedEngine implements RunningOperator {
     }
 
     @Override
+    public boolean trigger(Kind<?, ?> kind, ResourceKey key) {
+        return engine.trigger(kind, key);
+    }
+
+    @Override
     public Optional<String> explain(String plural, ResourceKey key) {
         return engine.explain(plural, key);
     }
 
     @Override
     public List<String> problems() {
-        return engine.problems();
+        var problems = new ArrayList<>(engine.problems());
+        if (!elector.healthy()) {
+            List<String> deaths = electorThreads.deaths();
+            problems.addAll(
+                    deaths.isEmpty()
+                            ? List.of(
+                                    "the leader election has failed, or the work of an ended leadership does not stop")
+                            : deaths);
+        }
+        return problems;
     }
 
     @Override

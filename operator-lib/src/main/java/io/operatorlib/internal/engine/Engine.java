@@ -1,12 +1,16 @@
 package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
+import io.operatorlib.EventSource;
+import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
+import io.operatorlib.internal.engine.external.EventSources;
 import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -64,6 +68,7 @@ public final class Engine implements RunningOperator {
     private final Scheduler.Gate elected;
     private final List<ControllerLoop<?, ?>> loops = new ArrayList<>();
     private final CrdRegistration registration;
+    private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
     private volatile State state = State.STARTING;
 
@@ -80,27 +85,37 @@ public final class Engine implements RunningOperator {
     public Engine(
             String name,
             List<Controller<?, ?>> controllers,
-            List<String> namespaces,
+            EngineSettings settings,
             CrdRegistration registration,
             OperatorEnvironment ports) {
-        this.context = new EngineContext(name, namespaces, controllers, ports);
+        this.context = new EngineContext(name, settings, controllers, ports);
         this.scheduler = context.scheduler;
         this.caches = context.caches;
         this.elected = scheduler.gate();
         this.registration = registration;
+        this.sources = new EventSources(context.threads);
         controllers.forEach(controller -> loops.add(new ControllerLoop<>(controller, context)));
     }
 
     /** Starts the engine, and returns immediately. */
     public Engine start() {
-        starter = context.threads.fork("operator", () -> begin(ControllerLoop::start));
+        starter = context.threads.fork("operator", () -> begin(ControllerLoop::start, this::startSources));
         return this;
+    }
+
+    private void startSources() {
+        for (Kind<?, ?> kind :
+                loops.stream().map(ControllerLoop::kind).distinct().toList()) {
+            for (EventSource source : context.settings.of(kind).sources()) {
+                sources.start(kind.plural(), source, key -> trigger(kind, key));
+            }
+        }
     }
 
     /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */
     public Scheduler.Task once() {
         lead(Leadership.uncontested());
-        var task = context.threads.fork("operator", () -> begin(ControllerLoop::once));
+        var task = context.threads.fork("operator", () -> begin(ControllerLoop::once, () -> {}));
         starter = task;
         return task;
     }
@@ -111,7 +126,7 @@ public final class Engine implements RunningOperator {
         void on(ControllerLoop<?, ?> loop) throws InterruptedException;
     }
 
-    private void begin(Work work) {
+    private void begin(Work work, Runnable afterwards) {
         try {
             registration.run(context.unfenced, scheduler, problem -> refused = problem);
             caches.start();
@@ -139,6 +154,7 @@ public final class Engine implements RunningOperator {
                 for (ControllerLoop<?, ?> loop : loops) {
                     work.on(loop);
                 }
+                afterwards.run();
                 LOG.info("reconciling controllers={}", loops.size());
                 registration.migrate(context.fenced, scheduler);
             }
@@ -176,6 +192,7 @@ public final class Engine implements RunningOperator {
         synchronized (loops) {
             state = State.STOPPED;
         }
+        sources.stop();
         loops.forEach(ControllerLoop::stop);
         context.crds.stop();
         Scheduler.Task starting = starter;
@@ -219,6 +236,22 @@ public final class Engine implements RunningOperator {
     @Override
     public boolean healthy() {
         return context.threads.deaths().isEmpty() && loops.stream().allMatch(ControllerLoop::healthy);
+    }
+
+    @Override
+    public boolean trigger(Kind<?, ?> kind, ResourceKey key) {
+        KindRef wanted = KindRef.of(kind);
+        var concerned = loops.stream()
+                .filter(loop -> KindRef.of(loop.kind()).equals(wanted))
+                .toList();
+        if (concerned.isEmpty()) {
+            throw new IllegalArgumentException("no controller of this operator reconciles " + kind);
+        }
+        if (state != State.RECONCILING || context.fenced.remaining().isZero()) {
+            return false;
+        }
+        concerned.forEach(loop -> loop.trigger(key));
+        return true;
     }
 
     @Override

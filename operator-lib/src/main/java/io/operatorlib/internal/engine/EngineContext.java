@@ -6,6 +6,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.observe.SelectedNamespaces;
 import io.operatorlib.internal.engine.write.EventRecorder;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.json.Codec;
@@ -36,14 +37,16 @@ final class EngineContext {
 
     final FencedKubeApi fenced;
     final KubeClient client;
-    final Codec codec = new Codec();
+    final Codec codec = Codec.SHARED;
     final Caches caches;
+    final SelectedNamespaces namespaces;
+    final EngineSettings settings;
     final FieldManagers managers;
     final EventRecorder events;
     final FollowedCrds crds;
 
     EngineContext(
-            String operator, List<String> namespaces, List<Controller<?, ?>> controllers, OperatorEnvironment ports) {
+            String operator, EngineSettings settings, List<Controller<?, ?>> controllers, OperatorEnvironment ports) {
         this.scheduler = ports.scheduler();
         this.threads = new ThreadDeaths(scheduler);
         this.meters = ports.meterRegistry();
@@ -54,7 +57,9 @@ final class EngineContext {
                 .map(controller -> KindRef.of(controller.kind()))
                 .toList();
         this.client = new KubeClient(fenced, new KindDiscovery(fenced, primary), this::complete);
-        this.caches = new Caches(client, threads, namespaces, meters);
+        this.caches = new Caches(client, threads, settings.namespaces(), meters);
+        this.namespaces = new SelectedNamespaces(caches, settings.namespaceLabels());
+        this.settings = settings;
         this.events = new EventRecorder(client, operator);
         this.crds = new FollowedCrds(threads, caches);
         this.managers = new FieldManagers(operator, primary);

@@ -46,9 +46,9 @@ final class EventMapper<S, T> {
     }
 
     /** Adds all existing resources to the queue, and from now on those that change. */
-    void begin(Caches caches) {
+    void begin() {
         begun = true;
-        for (StoredObject object : caches.of(KindRef.of(controller.kind())).all()) {
+        for (StoredObject object : state.observer.selected()) {
             state.facts.track(object.key());
             reasons.note(object.key(), "it existed when the operator started");
             queue.add(object.key(), Priority.LOW);
@@ -112,6 +112,19 @@ final class EventMapper<S, T> {
                 reasons.note(object.key(), kind.title() + " was installed or removed");
                 state.repeatedWrites.changed(object.key());
                 wake(object.key());
+            }
+        }
+    }
+
+    /** A namespace has entered or left the selection. The reconcile of a resource that has left it discards its state. */
+    void selectionChanged(Caches caches, String namespace) {
+        if (begun) {
+            for (StoredObject object : caches.of(state.observer.primary()).all()) {
+                if (object.key().namespace().equals(namespace)) {
+                    reasons.note(object.key(), "the labels of its namespace have changed");
+                    state.repeatedWrites.changed(object.key());
+                    wake(object.key());
+                }
             }
         }
     }

@@ -69,7 +69,9 @@ final class KeyReconciler<S, T> {
 
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {
         if (reconciler instanceof ImperativeReconciler<S, T> imperative) {
-            return call(imperative, attempt);
+            return context.namespaces.contain(attempt.key())
+                    ? call(imperative, attempt)
+                    : ReconcileResult.of(new End.Gone());
         }
         ResourceKey key = attempt.key();
         if (!context.crds.complete(state.observer.primary())) {

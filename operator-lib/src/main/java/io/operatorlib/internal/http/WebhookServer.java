@@ -13,6 +13,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
@@ -20,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Serves {@code POST} requests on one path, over TLS 1.2 or later. The certificate can be replaced while the server
+ * Serves {@code POST} requests on a few paths, over TLS 1.2 or later. The certificate can be replaced while the server
  * runs; new connections use the new one.
  *
  * <p><b>Limits.</b> {@value #THREADS} requests at a time, of at most {@value #LARGEST_BODY} bytes each and
@@ -28,7 +29,7 @@ import javax.net.ssl.SSLParameters;
  * waits. One that has waited, or has been arriving, for {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and
  * {@code Retry-After}, so that the API server sends it again.
  */
-public final class WebhookServer implements AutoCloseable {
+public final class WebhookServer implements WebhookListener {
     /** For each request that it serves, an API server sends its conversions one after the other. */
     private static final int THREADS = 16;
 
@@ -48,8 +49,7 @@ public final class WebhookServer implements AutoCloseable {
     private final RequestThreads threads;
     private final Duration longestWait;
     private final ReloadableKeyManager key;
-    private final String path;
-    private final UnaryOperator<String> answer;
+    private final Map<String, UnaryOperator<String>> answers;
     private final Semaphore bytes = new Semaphore(LARGEST_AT_ONCE, true);
 
     private WebhookServer(
@@ -57,14 +57,12 @@ public final class WebhookServer implements AutoCloseable {
             RequestThreads threads,
             Duration longestWait,
             ReloadableKeyManager key,
-            String path,
-            UnaryOperator<String> answer) {
+            Map<String, UnaryOperator<String>> answers) {
         this.server = server;
         this.threads = threads;
         this.longestWait = longestWait;
         this.key = key;
-        this.path = path;
-        this.answer = answer;
+        this.answers = Map.copyOf(answers);
     }
 
     /**
@@ -74,7 +72,12 @@ public final class WebhookServer implements AutoCloseable {
      * @throws UncheckedIOException if the address cannot be listened on
      */
     public static WebhookServer start(InetSocketAddress address, String path, UnaryOperator<String> answer) {
-        return start(address, path, answer, longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0)));
+        return start(address, Map.of(path, answer));
+    }
+
+    /** Starts to listen, with a function for each path. */
+    public static WebhookServer start(InetSocketAddress address, Map<String, UnaryOperator<String>> answers) {
+        return start(address, answers, longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0)));
     }
 
     /**
@@ -87,7 +90,7 @@ public final class WebhookServer implements AutoCloseable {
     }
 
     static WebhookServer start(
-            InetSocketAddress address, String path, UnaryOperator<String> answer, Duration longestWait) {
+            InetSocketAddress address, Map<String, UnaryOperator<String>> answers, Duration longestWait) {
         var threads = new RequestThreads("webhook", THREADS);
         HealthServer.prepare();
         try {
@@ -104,45 +107,46 @@ public final class WebhookServer implements AutoCloseable {
                 }
             });
             server.setExecutor(threads);
-            var webhook = new WebhookServer(server, threads, longestWait, key, path, answer);
+            var webhook = new WebhookServer(server, threads, longestWait, key, answers);
             server.createContext("/", webhook::handle);
             server.start();
             return webhook;
         } catch (IOException e) {
             threads.close();
-            throw new UncheckedIOException("cannot listen on " + address + " for conversions", e);
+            throw new UncheckedIOException("cannot listen on " + address + " for webhooks", e);
         } catch (GeneralSecurityException e) {
             threads.close();
             throw new IllegalStateException("this JDK cannot serve TLS", e);
         }
     }
 
-    /** The address that it listens on. */
+    @Override
     public InetSocketAddress address() {
         return server.getAddress();
     }
 
-    /** Uses this certificate for new connections. */
+    @Override
     public void serve(PrivateKey privateKey, List<X509Certificate> chain) {
         key.use(privateKey, chain);
     }
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (!exchange.getRequestURI().getPath().equals(path)) {
+            UnaryOperator<String> answer = answers.get(exchange.getRequestURI().getPath());
+            if (answer == null) {
                 reply(exchange, 404, "text/plain", "not found\n");
             } else if (!exchange.getRequestMethod().equals("POST")) {
                 exchange.getResponseHeaders().set("Allow", "POST");
                 reply(exchange, 405, "text/plain", "only POST\n");
             } else {
-                limited(exchange);
+                limited(exchange, answer);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void limited(HttpExchange exchange) throws IOException, InterruptedException {
+    private void limited(HttpExchange exchange, UnaryOperator<String> answer) throws IOException, InterruptedException {
         int size = size(exchange);
         if (size > LARGEST_BODY) {
             reply(exchange, 413, "text/plain", "more than " + LARGEST_BODY + " bytes\n");
@@ -153,7 +157,7 @@ public final class WebhookServer implements AutoCloseable {
         }
         bytes.acquire(size); // interrupted at the limit
         try {
-            answer(exchange, size);
+            answer(exchange, size, answer);
         } finally {
             bytes.release(size);
         }
@@ -169,7 +173,7 @@ public final class WebhookServer implements AutoCloseable {
         }
     }
 
-    private void answer(HttpExchange exchange, int size) throws IOException {
+    private void answer(HttpExchange exchange, int size, UnaryOperator<String> answer) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(size + 1);
         if (body.length > size) {
             reply(exchange, 413, "text/plain", "more than " + size + " bytes\n");

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * did not set. Empty objects such as {@code emptyDir: {}} are kept. Thread-safe.
  */
 public final class Codec {
+    /** A codec inspects each type once, by reflection. Sharing it saves that work for each further engine and schema. */
+    public static final Codec SHARED = new Codec();
+
     private final Gson gson;
 
     public Codec() {

@@ -8,6 +8,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -73,10 +75,16 @@ public final class Json {
 
     /** The objects in the array at a path. */
     public static List<JsonObject> objects(JsonElement root, String... path) {
-        return list(root, path).stream()
-                .filter(JsonObject.class::isInstance)
-                .map(JsonObject.class::cast)
-                .toList();
+        if (!(at(root, path) instanceof JsonArray array)) {
+            return List.of();
+        }
+        var objects = new ArrayList<JsonObject>(array.size());
+        for (JsonElement element : array) {
+            if (element instanceof JsonObject object) {
+                objects.add(object);
+            }
+        }
+        return Collections.unmodifiableList(objects);
     }
 
     /** The namespace and name of a Kubernetes object. */

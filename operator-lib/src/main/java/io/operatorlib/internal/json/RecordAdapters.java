@@ -1,6 +1,8 @@
 package io.operatorlib.internal.json;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes records. Unlike Gson's adapter, it never reads an absent member as null or 0. It throws with the
- * path of the member, unless the component is nullable or a collection.
+ * path of the member, unless the component is nullable, is a collection, or has a Kotlin default.
  */
 final class RecordAdapters implements TypeAdapterFactory {
 
@@ -39,12 +41,18 @@ final class RecordAdapters implements TypeAdapterFactory {
     }
 
     private record Member(Component component, TypeAdapter<Object> adapter) {
+        boolean hasDefault() {
+            return component.absence() == RecordShape.Absence.DEFAULT;
+        }
+
         @Nullable
-        Object absent(String path) throws IOException {
+        Object absent(JsonReader in) throws IOException {
             return switch (component.absence()) {
-                case NULL -> null;
-                case EMPTY -> fixed(adapter.fromJson(Map.class.isAssignableFrom(component.raw()) ? "{}" : "[]"));
-                case REFUSED -> throw new CodecException(path + "." + component.name(), "is required");
+                case NULL, DEFAULT -> null;
+                case EMPTY ->
+                    fixed(adapter.fromJsonTree(
+                            Map.class.isAssignableFrom(component.raw()) ? new JsonObject() : new JsonArray()));
+                case REFUSED -> throw new CodecException(in.getPreviousPath() + "." + component.name(), "is required");
             };
         }
 
@@ -74,11 +82,13 @@ final class RecordAdapters implements TypeAdapterFactory {
 
     private static final class RecordAdapter extends TypeAdapter<@Nullable Object> {
         private final Constructor<?> constructor;
+        private final boolean hasDefaults;
         private final List<Member> members;
         private final Map<String, Integer> places = new HashMap<>();
 
         RecordAdapter(RecordShape shape, List<Member> members) {
             this.members = members;
+            this.hasDefaults = members.stream().anyMatch(Member::hasDefault);
             var types = shape.type().getRecordComponents();
             var parameters = new Class<?>[types.length];
             for (int i = 0; i < types.length; i++) {
@@ -86,7 +96,9 @@ final class RecordAdapters implements TypeAdapterFactory {
                 places.put(members.get(i).component().name(), i);
             }
             try {
-                constructor = shape.type().getDeclaredConstructor(parameters);
+                constructor = hasDefaults
+                        ? KotlinRecords.constructor(shape.type(), parameters)
+                        : shape.type().getDeclaredConstructor(parameters);
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException(e);
             }
@@ -113,21 +125,20 @@ final class RecordAdapters implements TypeAdapterFactory {
                 }
             }
             in.endObject();
-            String path = in.getPreviousPath();
             for (int i = 0; i < values.length; i++) {
                 if (values[i] == null) {
-                    values[i] = members.get(i).absent(path);
+                    values[i] = members.get(i).absent(in);
                 }
             }
-            return construct(path, values);
+            return construct(in, values);
         }
 
-        private Object construct(String path, @Nullable Object[] values) {
+        private Object construct(JsonReader in, @Nullable Object[] values) {
             try {
-                return constructor.newInstance(values);
+                return constructor.newInstance(hasDefaults ? KotlinRecords.arguments(constructor, values) : values);
             } catch (InvocationTargetException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
-                throw new CodecException(path, String.valueOf(cause.getMessage()), cause);
+                throw new CodecException(in.getPreviousPath(), String.valueOf(cause.getMessage()), cause);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
@@ -143,10 +154,14 @@ final class RecordAdapters implements TypeAdapterFactory {
             for (Member member : members) {
                 out.name(member.component().name());
                 Object inner = read(member, value);
-                if (inner == null || Adapters.emptyCollection(inner)) {
-                    out.nullValue();
-                } else {
+                if (inner != null && !Adapters.emptyCollection(inner)) {
                     member.adapter().write(out, inner);
+                } else if (inner == null || !member.hasDefault()) {
+                    out.nullValue();
+                } else if (inner instanceof Map) { // if it were left out, it would be read as the default
+                    out.beginObject().endObject();
+                } else {
+                    out.beginArray().endArray();
                 }
             }
             out.endObject();

@@ -35,7 +35,9 @@ public record RecordShape(Class<?> type, List<Component> components) {
         /** The component is an empty list, set or map. */
         EMPTY,
         /** The component is null. */
-        NULL
+        NULL,
+        /** The component has the default value of its Kotlin parameter. */
+        DEFAULT
     }
 
     /**
@@ -63,13 +65,14 @@ public record RecordShape(Class<?> type, List<Component> components) {
      */
     public static RecordShape of(Type type) {
         TypeToken<?> token = TypeToken.of(type);
+        Map<String, Absence> kotlin = KotlinRecords.optional(token.getRawType());
         var components = Arrays.stream(token.getRawType().getRecordComponents())
-                .map(component -> component(token, component))
+                .map(component -> component(token, component, kotlin))
                 .toList();
         return new RecordShape(token.getRawType(), components);
     }
 
-    private static Component component(TypeToken<?> token, RecordComponent component) {
+    private static Component component(TypeToken<?> token, RecordComponent component, Map<String, Absence> kotlin) {
         Type type = token.resolveType(component.getGenericType()).getType();
         Class<?> raw = TypeToken.of(type).getRawType();
         if (OPTIONALS.contains(raw)) {
@@ -81,7 +84,7 @@ public record RecordShape(Class<?> type, List<Component> components) {
         accessor.setAccessible(true);
         var named = accessor.getAnnotation(SerializedName.class);
         String name = named == null ? component.getName() : named.value();
-        return new Component(name, type, accessor, absence(component, raw));
+        return new Component(name, type, accessor, kotlin.getOrDefault(component.getName(), absence(component, raw)));
     }
 
     private static Absence absence(RecordComponent component, Class<?> raw) {

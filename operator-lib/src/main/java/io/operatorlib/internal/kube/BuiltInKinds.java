@@ -175,7 +175,7 @@ public final class BuiltInKinds {
     }
 
     /** The built-in kind with the same group, version and name. */
-    static Optional<KindRef> known(KindRef kind) {
+    public static Optional<KindRef> known(KindRef kind) {
         return Optional.ofNullable(BY_CLASS.get(className(kind))).filter(kind::equals);
     }
 

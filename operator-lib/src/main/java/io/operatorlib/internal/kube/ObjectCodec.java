@@ -14,6 +14,7 @@ import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import java.util.Map;
 import java.util.Optional;
@@ -23,16 +24,15 @@ import java.util.Optional;
  * {@link CustomObject} and {@link DynamicKubernetesObject}.
  */
 public final class ObjectCodec {
-    private static final Codec SHARED = new Codec();
 
     private ObjectCodec() {}
 
     /** A new object without a class of its own. */
     public static DynamicKubernetesObject untyped(UntypedKind kind, V1ObjectMeta metadata, Map<String, ?> fields) {
-        JsonObject json = SHARED.encodePatch(fields);
+        JsonObject json = Codec.SHARED.encodePatch(fields);
         json.addProperty("apiVersion", kind.apiVersion());
         json.addProperty("kind", kind.kind());
-        json.add("metadata", SHARED.encode(metadata));
+        json.add("metadata", Codec.SHARED.encode(metadata));
         return new DynamicKubernetesObject(json);
     }
 
@@ -90,7 +90,7 @@ public final class ObjectCodec {
     /**
      * Reads a whole object of the selected kind.
      *
-     * @throws io.operatorlib.internal.json.CodecException naming the field that does not fit
+     * @throws CodecException naming the field that does not fit
      */
     @SuppressWarnings("unchecked") // a selection's class is that of its kind
     public static <K extends KubernetesObject> K decode(Codec codec, Selection<K, ?> selection, JsonObject json) {
@@ -101,6 +101,23 @@ public final class ObjectCodec {
         return kind == null || kind instanceof ModelKind
                 ? codec.decode(selection.type(), json)
                 : (K) custom(codec, (Kind<?, ?>) (ObjectKind<?>) kind, json);
+    }
+
+    /**
+     * Reads a whole object from its text. A model class is read without a tree, most of which would be managed fields.
+     *
+     * @throws CodecException naming the field that does not fit
+     */
+    public static <K extends KubernetesObject> K decode(Codec codec, Selection<K, ?> selection, String text) {
+        if (selection.kind().map(ModelKind.class::isInstance).orElse(true)) {
+            try {
+                return codec.decode(selection.type(), text);
+            } catch (CodecException e) {
+                // the message would name a column of the cached text, which changes with each version of the object
+                return decode(codec, selection, Json.parse(text));
+            }
+        }
+        return decode(codec, selection, Json.parse(text));
     }
 
     private static <S, T> CustomObject<S, T> custom(Codec codec, Kind<S, T> kind, JsonObject json) {

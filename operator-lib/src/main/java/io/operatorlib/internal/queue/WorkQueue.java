@@ -200,7 +200,8 @@ public final class WorkQueue<K> {
             }
             if (taken.isPresent()) {
                 next.ifPresent(Scheduler.Gate::open);
-                metrics.taken(now - taken.get().since());
+                metrics.taken(
+                        Math.max(0, now - taken.get().since())); // it may have been added after the clock was read
                 return Optional.of(taken.get().key());
             }
             await(gate, ticket, Duration.ofNanos(wait));

@@ -49,6 +49,9 @@ final class SchemaDiff {
 
     /** Adds the changes from one schema to another, which stand at the path. */
     void compare(JsonObject old, JsonObject now, String path) {
+        if (Json.equal(old, now)) {
+            return;
+        }
         String type = type(old);
         String next = type(now);
         if (!type.equals(next)) {

@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kotlin.Metadata;
 
 /**
  * Makes structural schemas of Java types. A type that contains itself has none: it is refused with the way by which it
@@ -108,11 +110,13 @@ public final class TypeSchemas {
             Map.entry(LocalDateTime.class, "OffsetDateTime"),
             Map.entry(LocalTime.class, "String with a @Pattern"),
             Map.entry(Period.class, "Duration"),
+            Map.entry(Path.class, "String"),
+            Map.entry(CharSequence.class, "String"),
             Map.entry(ZoneId.class, "String"));
 
     private final List<String> computed = new ArrayList<>();
     private final Deque<Type> within = new ArrayDeque<>();
-    private final Codec codec = new Codec();
+    private final Codec codec = Codec.SHARED;
 
     /**
      * The schema of a type.
@@ -187,12 +191,20 @@ public final class TypeSchemas {
         if (Attributes.mayHave(raw) && !raw.getName().startsWith("java.")) {
             return codec.isUnion(type) ? union(type, raw, path) : attributes(type, raw, path);
         }
-        String advice = ADVICE.getOrDefault(raw, raw.isArray() ? "List" : "");
-        throw new IllegalArgumentException(path + " is of type " + raw.getTypeName() + ", which has no schema: "
-                + (advice.isEmpty()
-                        ? "use a record, an Immutables value, a client-java model class or a plain type, or mark it"
-                                + " @PreserveUnknown"
-                        : "use " + advice));
+        throw new IllegalArgumentException(
+                path + " is of type " + raw.getTypeName() + ", which has no schema: " + advice(raw));
+    }
+
+    private static String advice(Class<?> raw) {
+        if (ADVICE.containsKey(raw) || raw.isArray()) {
+            return "use " + ADVICE.getOrDefault(raw, "List");
+        }
+        if (raw.isAnnotationPresent(Metadata.class)) {
+            return "use a Kotlin data class with @JvmRecord";
+        }
+        // Lombok leaves no trace in a class at run time
+        return "use a record, an Immutables value, a client-java model class or a plain type, or mark it"
+                + " @PreserveUnknown. Instead of Lombok's @Data or @Value, use a record with @Builder or @With";
     }
 
     private static Type argument(Type type, Class<?> of, int index) {

@@ -2,9 +2,6 @@ package io.operatorlib.internal.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
@@ -13,20 +10,12 @@ import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPrivateKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
-import org.bouncycastle.util.io.pem.PemObject;
 
 /** Reads and writes certificates and private keys in PEM. */
 public final class Pem {
@@ -38,36 +27,11 @@ public final class Pem {
     }
 
     static String of(X509Certificate certificate) {
-        return written(certificate);
+        return BouncyCastlePem.written(certificate);
     }
 
-    /**
-     * A private key as PKCS #8. Java leaves the public key out of an elliptic-curve key (RFC 5915 makes it optional);
-     * OpenSSL writes it, and clients in Rust (ring) need it.
-     */
     static String of(PrivateKey key, PublicKey publicKey) {
-        try {
-            if (!(key instanceof ECPrivateKey curve)) {
-                return written(new JcaPKCS8Generator(key, null));
-            }
-            var algorithm = PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm();
-            var point = SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()).getPublicKeyData();
-            int bits = curve.getParams().getOrder().bitLength();
-            var whole = new org.bouncycastle.asn1.sec.ECPrivateKey(bits, curve.getS(), point, null);
-            return written(new PemObject("PRIVATE KEY", new PrivateKeyInfo(algorithm, whole).getEncoded()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String written(Object thing) {
-        var text = new StringWriter();
-        try (var writer = new JcaPEMWriter(text)) {
-            writer.writeObject(thing);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
+        return BouncyCastlePem.of(key, publicKey);
     }
 
     /** The certificates in a text; none if it contains anything else. */
@@ -85,23 +49,11 @@ public final class Pem {
 
     /** The private key in a text, in PKCS #8 or an older format of OpenSSL; empty if there is none. */
     public static Optional<PrivateKey> key(String text) {
-        try (var parser = new PEMParser(new StringReader(text))) {
-            for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
-                if (found instanceof PrivateKeyInfo info) {
-                    return key(info);
-                }
-                if (found instanceof PEMKeyPair pair) {
-                    return key(pair.getPrivateKeyInfo());
-                }
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return CommonKeys.pkcs8(text).or(() -> BouncyCastlePem.pkcs8(text)).flatMap(Pem::key);
     }
 
-    private static Optional<PrivateKey> key(PrivateKeyInfo info) throws IOException {
-        var spec = new PKCS8EncodedKeySpec(info.getEncoded());
+    private static Optional<PrivateKey> key(byte[] pkcs8) {
+        var spec = new PKCS8EncodedKeySpec(pkcs8);
         return Stream.of("EC", "RSA", "Ed25519")
                 .flatMap(algorithm -> key(algorithm, spec).stream())
                 .findFirst();

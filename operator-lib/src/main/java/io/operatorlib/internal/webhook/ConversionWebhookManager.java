@@ -6,6 +6,7 @@ import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.http.WebhookServer;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.spi.KubeApi;
@@ -14,16 +15,21 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the conversion webhook of this process: its certificates, its entry in the CRDs, and the served versions.
+ * Runs the webhook server of this process: its certificates, its entry in the CRDs, the served versions, and the
+ * configurations of its admission webhooks ({@link AdmissionSync}).
  *
  * <h2>Flow</h2>
  *
@@ -38,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>A CRD is registered only after the webhook serves ({@link #prepared} waits for that), and so before the objects
  *       of its kind are watched.
- *   <li>A new certificate is served only after the CRDs have trusted its authority for some time ({@link Pace}).
+ *   <li>A new certificate is served only after the CRDs and the webhook configurations have trusted its authority
+ *       for some time ({@link Pace}).
  *   <li>If the webhook or its CA bundle is changed in a CRD, that is reverted.
  *   <li>A version is served only while every webhook behind the Service converts it ({@link ServedVersions}).
  * </ul>
@@ -50,7 +57,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConversionWebhookManager implements AutoCloseable {
     /** Each check costs two cheap reads. All API servers of a cluster notice a changed CRD in less than 10 s. */
-    private static final Pace USUAL = new Pace(Duration.ofSeconds(5), Duration.ofSeconds(10));
+    public static final Pace USUAL = new Pace(Duration.ofSeconds(5), Duration.ofSeconds(10));
+
+    /** The port of the Service in front of the replicas. */
+    static final int SERVICE_PORT = 443;
 
     private static final Logger LOG = LoggerFactory.getLogger(ConversionWebhookManager.class);
 
@@ -70,7 +80,8 @@ public final class ConversionWebhookManager implements AutoCloseable {
     private final ConversionProbe probe;
     private final WebhookReplicas replicas;
     private final ServedVersions versions;
-    private final WebhookServer server;
+    private final AdmissionSync admission;
+    private final WebhookListener server;
     private final Scheduler.Gate gate;
     private final Scheduler.Task task;
     private @Nullable WebhookCertificates served;
@@ -79,10 +90,21 @@ public final class ConversionWebhookManager implements AutoCloseable {
 
     private volatile @Nullable WebhookCertificates known;
     private volatile boolean proven;
-    private volatile String problem = "the conversion webhook has no certificates yet";
+    private volatile String problem = "the webhook server has no certificates yet";
 
-    private ConversionWebhookManager(
-            ConversionServer settings, KubeApi kube, Scheduler scheduler, List<Crd> crds, InetAddress host, Pace pace) {
+    /**
+     * Starts the webhooks, and returns immediately.
+     *
+     * @param listen starts the server, with the function that answers on each path
+     */
+    public ConversionWebhookManager(
+            ConversionServer settings,
+            AdmissionRules rules,
+            KubeApi kube,
+            Scheduler scheduler,
+            List<Crd> crds,
+            Function<Map<String, UnaryOperator<String>>, WebhookListener> listen,
+            Pace pace) {
         this.pace = pace;
         this.scheduler = scheduler;
         this.settings = settings;
@@ -98,13 +120,19 @@ public final class ConversionWebhookManager implements AutoCloseable {
         this.versions = new ServedVersions(kube, converted, settings.conversions(), settings.secret());
         this.replicas = new WebhookReplicas(kube, settings);
         this.probe = new ConversionProbe(kube, settings, versions);
-        UnaryOperator<String> answer = ConversionReviews.of(settings.conversions())::answer;
-        this.server = WebhookServer.start(new InetSocketAddress(host, settings.port()), ConversionServer.PATH, answer);
+        this.admission = new AdmissionSync(kube, rules, settings);
+        var answers = new HashMap<String, UnaryOperator<String>>();
+        answers.put(ConversionServer.PATH, ConversionReviews.of(settings.conversions())::answer);
+        var reviews = new AdmissionReviews(rules.webhooks());
+        for (AdmissionPhase phase : AdmissionPhase.values()) {
+            answers.put(phase.path(), review -> reviews.answer(phase, review));
+        }
+        this.server = listen.apply(answers);
         this.task = scheduler.fork("conversion", this::run);
     }
 
     /**
-     * Starts the webhook, and returns immediately.
+     * Starts a server without admission webhooks, and returns immediately.
      *
      * @param settings the settings, with a namespace
      * @param crds the CRDs of the operator
@@ -118,7 +146,15 @@ public final class ConversionWebhookManager implements AutoCloseable {
     /** Starts the webhook with other intervals. */
     public static ConversionWebhookManager start(
             ConversionServer settings, KubeApi kube, Scheduler scheduler, List<Crd> crds, InetAddress host, Pace pace) {
-        return new ConversionWebhookManager(settings, kube, scheduler, crds, host, pace);
+        var address = new InetSocketAddress(host, settings.port());
+        return new ConversionWebhookManager(
+                settings,
+                AdmissionRules.NONE,
+                kube,
+                scheduler,
+                crds,
+                answers -> WebhookServer.start(address, answers),
+                pace);
     }
 
     private static boolean converts(ConversionServer settings, Crd crd) {
@@ -143,14 +179,14 @@ public final class ConversionWebhookManager implements AutoCloseable {
 
     /** The CRD with this webhook, if it needs conversion. Blocks until the webhook serves. */
     public Crd prepared(Crd crd) throws InterruptedException {
-        if (!converts(settings, crd)) {
+        if (!converts(settings, crd) && !admission.hasWebhooks()) {
             return crd;
         }
         for (long ticket = gate.ticket(); ; ticket = gate.ticket()) {
             WebhookCertificates now = known;
             if (now != null) {
                 try {
-                    return versions.asServed(crd).convertedBy(webhook(now));
+                    return converts(settings, crd) ? versions.asServed(crd).convertedBy(webhook(now)) : crd;
                 } catch (ApiException | KubeApi.NoReplyException e) {
                     LOG.warn(
                             "a CRD could not be read and will be retried crd={} problem=\"{}\"",
@@ -168,7 +204,8 @@ public final class ConversionWebhookManager implements AutoCloseable {
 
     private static ConversionWebhook webhook(ConversionServer settings) {
         return settings.url().isEmpty()
-                ? ConversionWebhook.service(settings.namespace(), settings.service(), 443, ConversionServer.PATH)
+                ? ConversionWebhook.service(
+                        settings.namespace(), settings.service(), SERVICE_PORT, ConversionServer.PATH)
                 : ConversionWebhook.url(settings.url());
     }
 
@@ -178,15 +215,16 @@ public final class ConversionWebhookManager implements AutoCloseable {
         return converts(settings, crd) ? crd.convertedBy(webhook(here)) : crd;
     }
 
-    /** Tells whether the API server has used the webhook successfully. */
+    /** Tells whether the API server has converted through this server, and the admission webhooks are registered. */
     public boolean ready() {
-        return proven;
+        return proven && admission.registered();
     }
 
     /** Why the webhook is not ready. */
     public List<String> problems() {
-        String now = problem;
-        return now.isEmpty() ? List.of() : List.of(now);
+        return Stream.of(problem, admission.problem())
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     private void run() {
@@ -207,7 +245,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
 
     private void report(String what) {
         if (!what.equals(problem)) {
-            LOG.warn("the conversion webhook is not ready problem=\"{}\"", what);
+            LOG.warn("the webhook server is not ready problem=\"{}\"", what);
             problem = what;
         }
     }
@@ -226,7 +264,8 @@ public final class ConversionWebhookManager implements AutoCloseable {
             shown = serve(material);
         }
         WebhookCertificates before = known;
-        if (before == null || !before.bundle().equals(material.bundle())) {
+        boolean admissionTrusts = admission.ensure(material.bundle());
+        if (!admissionTrusts || before == null || !before.bundle().equals(material.bundle())) {
             trustedSince = null;
         }
         known = material;
@@ -245,7 +284,13 @@ public final class ConversionWebhookManager implements AutoCloseable {
         } else if (!material.sameServer(shown)
                 && scheduler.nanoTime() - since >= pace.heard().toNanos()) {
             serve(material);
-            proven = false;
+            proven = settings.conversions().isEmpty();
+        }
+        if (settings.conversions().isEmpty()) {
+            // no probe, so that the Service can leave out replicas that are not ready
+            problem = "";
+            proven = true;
+            return false;
         }
         if (!proven) {
             return !check();

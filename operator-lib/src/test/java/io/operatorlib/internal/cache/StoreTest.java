@@ -33,6 +33,20 @@ class StoreTest {
     }
 
     @Test
+    void onlyTheFirstObjectsOfAGrowingStoreStayUncompressed() {
+        String text = "x".repeat(10_000);
+        for (int i = 1; i <= 100; i++) {
+            var json = object("o" + i, String.valueOf(i), "x").json();
+            json.addProperty("data", text);
+            put(store.readChanged(json).orElseThrow());
+        }
+        assertThat(store.bytes()).isBetween(100_000L, 200_000L);
+        assertThat(store.ownedBy("x"))
+                .hasSize(100)
+                .allMatch(object -> Json.text(object.json(), "data").equals(text));
+    }
+
+    @Test
     void objectsAreFoundByTheirOwnersInTheOrderOfTheirNames() {
         put(object("b", "1", "x"));
         put(object("a", "2", "x"));

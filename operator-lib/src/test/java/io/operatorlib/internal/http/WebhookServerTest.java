@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.HttpsURLConnection;
@@ -139,7 +140,8 @@ class WebhookServerTest {
     @Test
     void aRequestThatArrivesTooSlowlyIsToldToComeAgain() throws Exception {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var slow = WebhookServer.start(any, "/convert", WebhookServerTest::answer, Duration.ofMillis(50))) {
+        try (var slow =
+                WebhookServer.start(any, Map.of("/convert", WebhookServerTest::answer), Duration.ofMillis(50))) {
             assertThat(slow(slow)).startsWith("HTTP/1.1 503").containsIgnoringCase("\r\nRetry-After: 1\r\n");
         }
     }
@@ -151,12 +153,11 @@ class WebhookServerTest {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var busy = WebhookServer.start(
                 any,
-                "/convert",
-                body -> {
+                Map.of("/convert", body -> {
                     entered.countDown();
                     await(leave);
                     return "{}";
-                },
+                }),
                 Duration.ofSeconds(2))) {
             var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
             busy.serve(serving.key(), List.of(serving.certificate()));

@@ -3,6 +3,7 @@ package io.operatorlib.internal.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.collect.ImmutableList;
 import com.google.gson.annotations.SerializedName;
 import io.kubernetes.client.custom.IntOrString;
@@ -17,6 +18,7 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Date;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import kotlin.Triple;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +225,34 @@ class JavaTypesTest {
         refused(NoConstant.class, "@Default(\"Odd\") of spec.mode does not fit: must be one of");
         refused(NoKey.class, "@ListMapKeys on spec.mounts names \"id\", which is no plain field");
         refused(OptionalKey.class, "@ListMapKeys on spec.parts names \"name\", which may be absent");
+    }
+
+    record OfPath(Path file) {}
+
+    record OfText(CharSequence text) {}
+
+    record OfBean(Loose bean) {}
+
+    record OfDataClass(Triple<String, String, String> triple) {}
+
+    @Test
+    void interfacesOfTheJdkBeansAndKotlinClassesAreRefusedWithAdvice() {
+        refused(OfPath.class, "spec.file is of type java.nio.file.Path, which has no schema: use String");
+        refused(OfText.class, "spec.text is of type java.lang.CharSequence, which has no schema: use String");
+        refused(OfBean.class, "Instead of Lombok's @Data or @Value, use a record");
+        refused(OfDataClass.class, "kotlin.Triple, which has no schema: use a Kotlin data class with @JvmRecord");
+    }
+
+    record Renamed(
+            @JsonProperty("image-name") String image,
+            @SerializedName("pull-policy") String policy) {}
+
+    /** Stored objects have these names, so Jackson's annotation must not begin to count. */
+    @Test
+    void onlySerializedNameRenamesAField() {
+        assertThat(Json.object(new TypeSchemas().of(Renamed.class, "spec"), "properties")
+                        .keySet())
+                .containsExactly("image", "pull-policy");
     }
 
     private static void refused(Class<?> type, String message) {

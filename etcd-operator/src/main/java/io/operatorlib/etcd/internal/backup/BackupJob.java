@@ -67,6 +67,10 @@ record BackupJob(
         return BackupNames.backup(namespace, annotations);
     }
 
+    boolean requested() {
+        return annotations.containsKey(BackupNames.REQUESTED);
+    }
+
     boolean finished() {
         return complete || failure != null;
     }

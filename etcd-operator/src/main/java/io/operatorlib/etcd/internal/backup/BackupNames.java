@@ -24,6 +24,9 @@ public final class BackupNames {
     /** The UID of the EtcdBackup, which tells its Jobs from those of an earlier one with the same name. */
     static final String BACKUP_UID = EtcdCluster.GROUP + "/backup-uid";
 
+    /** On Jobs that take the snapshot of a {@link SnapshotRequest}. */
+    static final String REQUESTED = EtcdCluster.GROUP + "/requested";
+
     /** The limit of a CronJob, which appends eleven characters to the names of its Jobs. */
     private static final int LONGEST = 52;
 

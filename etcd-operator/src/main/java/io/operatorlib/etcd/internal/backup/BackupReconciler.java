@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,6 +23,8 @@ import java.util.Optional;
  * that cannot be carried out leaves the Jobs and the schedule as they are.
  */
 public final class BackupReconciler {
+    private static final Gson GSON = new Gson();
+
     private final Observed<BackupSpec, BackupStatus> seen;
     private final SnapshotSource source;
     private final BackupResources resources;
@@ -33,6 +36,7 @@ public final class BackupReconciler {
         this.resources = new BackupResources(seen, source, image);
         this.jobs = seen.watched(BackupJob.class).stream()
                 .filter(job -> seen.meta().uid().equals(job.annotations().get(BackupNames.BACKUP_UID)))
+                .filter(job -> !job.requested())
                 .sorted(Comparator.comparing(BackupJob::madeAt).thenComparing(BackupJob::name))
                 .toList();
     }
@@ -46,14 +50,19 @@ public final class BackupReconciler {
     }
 
     private Plan<BackupStatus> plan(boolean withoutImage) {
+        var requested = new RequestedSnapshots(seen, source, resources);
         var problem = BackupCheck.problem(seen.spec(), source);
         if (problem.isPresent()) {
-            return report(jobs, Optional.empty()).blocked("SpecInvalid", problem.get());
+            return requested.refused(
+                    report(jobs, Optional.empty()).blocked("SpecInvalid", problem.get()), problem.get());
         }
         if (withoutImage) {
-            return report(jobs, Optional.empty()).blocked("OperatorImageUnknown", OperatorImage.UNKNOWN);
+            return requested.refused(
+                    report(jobs, Optional.empty()).blocked("OperatorImageUnknown", OperatorImage.UNKNOWN),
+                    OperatorImage.UNKNOWN);
         }
-        return seen.spec().schedule() == null ? once() : scheduled(seen.spec().schedule());
+        return requested.taken(
+                seen.spec().schedule() == null ? once() : scheduled(seen.spec().schedule()), this::prepared);
     }
 
     private BackupReport report(List<BackupJob> concerned, Optional<String> cron) {
@@ -61,7 +70,7 @@ public final class BackupReconciler {
     }
 
     private Plan<BackupStatus> once() {
-        String name = BackupNames.job(seen.meta(), new Gson().toJson(seen.spec()));
+        String name = BackupNames.job(seen.meta(), GSON.toJson(seen.spec()));
         var current = jobs.stream().filter(job -> job.name().equals(name)).toList();
         var report = report(current, Optional.empty());
         if (current.isEmpty() && source.hibernated()) {
@@ -91,6 +100,9 @@ public final class BackupReconciler {
 
     /** Adds what the pods of a Job need before they can start. */
     private Plan<BackupStatus> prepared(Plan<BackupStatus> before) {
+        if (before.steps().stream().anyMatch(Step.Apply.class::isInstance)) {
+            return before; // for another Job of this plan
+        }
         var plan = seen.spec().serviceAccountName() == null ? before.apply(resources.serviceAccount()) : before;
         return source.resource().isPresent()
                 ? plan.apply(resources.cluster(source.resource().get().json()))

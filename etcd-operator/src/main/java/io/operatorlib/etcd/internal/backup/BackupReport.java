@@ -50,8 +50,11 @@ final class BackupReport {
             plan = plan.condition(verified(snapshot))
                     .event("SnapshotStored", "stored " + snapshot.key() + ", revision " + snapshot.revision());
         }
-        boolean failed = ready.status() == Condition.Status.FALSE && !Waiting.REASONS.contains(ready.reason());
-        return failed ? plan.warningEvent(ready.reason(), ready.message()) : plan;
+        return isFailure(ready) ? plan.warningEvent(ready.reason(), ready.message()) : plan;
+    }
+
+    static boolean isFailure(Condition ready) {
+        return ready.status() == Condition.Status.FALSE && !Waiting.REASONS.contains(ready.reason());
     }
 
     /** Reasons of a backup that is under way. */
@@ -93,7 +96,7 @@ final class BackupReport {
         return Objects.requireNonNullElse(snapshot.takenAt(), Instant.EPOCH);
     }
 
-    private Stream<BackupStatus.Snapshot> stored(BackupJob job) {
+    Stream<BackupStatus.Snapshot> stored(BackupJob job) {
         return results(job).stream()
                 .filter(SnapshotResult.Stored.class::isInstance)
                 .map(result -> ((SnapshotResult.Stored) result).snapshot());
@@ -111,6 +114,10 @@ final class BackupReport {
         return seen.watched(BackupPod.class).stream()
                 .filter(pod -> pod.job().equals(job.uid()))
                 .sorted(Comparator.comparing(BackupPod::madeAt).thenComparing(BackupPod::name));
+    }
+
+    Condition ready() {
+        return ready(status());
     }
 
     private Condition ready(BackupStatus status) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,14 @@ final class BackupResources {
                 .spec(jobSpec());
     }
 
+    /** The Job for a {@link SnapshotRequest}. */
+    V1Job requestedJob(String name) {
+        var annotations = new TreeMap<>(BackupNames.annotations(seen.meta()));
+        annotations.put(BackupNames.REQUESTED, "true");
+        return job(name)
+                .metadata(seen.ownedMeta(name).labels(BackupNames.labels()).annotations(annotations));
+    }
+
     V1CronJob cronJob(String cron, String timeZone) {
         return new V1CronJob()
                 .metadata(meta())
@@ -153,13 +162,11 @@ final class BackupResources {
                 .or(source::certificate)
                 .ifPresent(certificate -> {
                     certificate.mount(container);
-                    spec.addVolumesItem(certificate.volume());
+                    spec.addVolumesItem(certificate.volume(source.acceptsPlainText()));
                 });
         given(seen.spec().userSecret())
                 .or(source::userSecret)
-                .ifPresent(user -> container
-                        .addEnvItem(SnapshotAccess.variable("ETCDCTL_USER", user, "username", false))
-                        .addEnvItem(SnapshotAccess.variable("ETCDCTL_PASSWORD", user, "password", false)));
+                .ifPresent(user -> SnapshotAccess.addUser(container, user));
         if (source.resource().isPresent()) {
             container.addVolumeMountsItem(
                     new V1VolumeMount().name(CLUSTER).mountPath(CLUSTER_MOUNT).readOnly(true));

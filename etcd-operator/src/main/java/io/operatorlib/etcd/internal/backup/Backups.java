@@ -28,6 +28,8 @@ public final class Backups {
                         .watches(BackupJob.SELECTION, BackupJob::backup)
                         .watches(BackupPod.SELECTION, BackupPod::backup)
                         .watches(ClusterCopy.SELECTION, SnapshotSource::concerns)
+                        .watches(MemberEncryption.SELECTION, SnapshotSource::hasMember)
+                        .watches(SnapshotRequest.SELECTION, SnapshotRequest::target)
                         .gauges(BackupGauges::of))
                 .reconcile(seen -> BackupReconciler.plan(seen, image));
     }

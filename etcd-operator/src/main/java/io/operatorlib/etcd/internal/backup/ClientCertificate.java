@@ -42,7 +42,9 @@ public record ClientCertificate(String secret, Files files) {
     }
 
     /** The volume that {@link #mount} needs in the pod. */
-    V1Volume volume() {
-        return new V1Volume().name(VOLUME).secret(new V1SecretVolumeSource().secretName(secret));
+    V1Volume volume(boolean optional) {
+        return new V1Volume()
+                .name(VOLUME)
+                .secret(new V1SecretVolumeSource().secretName(secret).optional(optional ? true : null));
     }
 }

@@ -31,9 +31,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param image that of the operator, whose program fetches the snapshot
  * @param member the member of the same cluster of which a snapshot is taken, instead of the source; null if there is none
+ * @param userSecret the Secret with the user with which that member is asked; null without authentication
  */
 public record SeedRestore(
-        String image, RestoreSource source, @Nullable String member) {
+        String image,
+        RestoreSource source,
+        @Nullable String member,
+        @Nullable String userSecret) {
+    private static final Gson GSON = new Gson();
+
     public static final String FETCH = "fetch-snapshot";
     public static final String RESTORE = "restore-snapshot";
     public static final String FINISH = "finish-restore";
@@ -73,7 +79,7 @@ public record SeedRestore(
 
     /** The restore of a stored snapshot. */
     public SeedRestore(String image, RestoreSource source) {
-        this(image, source, null);
+        this(image, source, null, null);
     }
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
@@ -123,11 +129,11 @@ public record SeedRestore(
     }
 
     public static SeedRestore parse(String json) {
-        return new Gson().fromJson(json, SeedRestore.class);
+        return GSON.fromJson(json, SeedRestore.class);
     }
 
     public String json() {
-        return new Gson().toJson(this);
+        return GSON.toJson(this);
     }
 
     /** Adds the init containers to the pod of the seed member. */
@@ -138,7 +144,10 @@ public record SeedRestore(
         if (member != null && seed.tls() != null) {
             var certificate = ClientCertificate.of(cluster.name(), seed.tls());
             certificate.mount(fetch);
-            pod.addVolumesItem(certificate.volume());
+            pod.addVolumesItem(certificate.volume(false));
+        }
+        if (member != null && userSecret != null) {
+            SnapshotAccess.addUser(fetch, userSecret);
         }
         pod.addInitContainersItem(fetch)
                 .addInitContainersItem(restore(seed))

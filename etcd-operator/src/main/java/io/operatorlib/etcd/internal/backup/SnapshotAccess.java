@@ -144,6 +144,13 @@ public record SnapshotAccess(
                         .readOnly(true));
     }
 
+    /** Gives a container the user for etcd that is in a Secret. */
+    static void addUser(V1Container container, String secret) {
+        container
+                .addEnvItem(variable("ETCDCTL_USER", secret, "username", false))
+                .addEnvItem(variable("ETCDCTL_PASSWORD", secret, "password", false));
+    }
+
     /** A variable whose value is in a Secret. */
     static V1EnvVar variable(String name, String secret, String key, boolean optional) {
         return new V1EnvVar()

@@ -5,6 +5,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Resource;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.spec.TlsSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import java.util.regex.Pattern;
  *
  * @param name under which its snapshots are stored
  * @param resource the EtcdCluster; empty if it is none of this namespace
+ * @param certificate of the cluster's clients, if it has TLS
  */
-record SnapshotSource(String name, List<String> endpoints, Optional<ClusterCopy> resource) {
+record SnapshotSource(
+        String name, List<String> endpoints, Optional<ClusterCopy> resource, Optional<ClientCertificate> certificate) {
     /** The Service of an EtcdCluster for its clients is named after it, here and with the CoreOS operator. */
     private static final String CLIENT = "-client";
 
@@ -34,21 +37,37 @@ record SnapshotSource(String name, List<String> endpoints, Optional<ClusterCopy>
         var resource = seen.watched(ClusterCopy.class).stream()
                 .filter(cluster -> cluster.name().equals(name))
                 .findFirst();
-        boolean encrypted = resource.flatMap(ClusterCopy::tls)
-                .filter(tls -> tls.clients() == TlsSpec.Clients.REQUIRED)
-                .isPresent();
-        return new SnapshotSource(
-                name,
-                endpoints.isEmpty()
-                        ? List.of((encrypted ? "https://" : "http://") + name + CLIENT + "."
-                                + seen.meta().namespace() + ".svc:" + EtcdCluster.CLIENT_PORT)
-                        : endpoints,
-                resource);
+        // a Job cannot be changed, so it gets what members accept now and what they will accept after a rollout
+        var members = seen.watched(MemberEncryption.class);
+        var declared = resource.flatMap(ClusterCopy::tls);
+        var former = members.stream()
+                .flatMap(member -> member.required().stream())
+                .filter(used -> declared.filter(used::hasMembersOf).isEmpty())
+                .findFirst();
+        boolean required = declared.filter(TlsSpec::isRequired).isPresent();
+        boolean plain = !required
+                || members.stream().anyMatch(member -> member.required().isEmpty());
+        String address = name + CLIENT + "." + seen.meta().namespace() + ".svc:" + EtcdCluster.CLIENT_PORT;
+        var urls = new ArrayList<String>();
+        if (required || members.stream().anyMatch(member -> member.required().isPresent())) {
+            urls.add("https://" + address);
+        }
+        if (plain) {
+            urls.add("http://" + address);
+        }
+        var certificate = former.or(() -> declared).map(tls -> ClientCertificate.of(name, tls));
+        return new SnapshotSource(name, endpoints.isEmpty() ? urls : endpoints, resource, certificate);
     }
 
-    /** The certificate of the cluster's clients, if it has TLS. */
-    Optional<ClientCertificate> certificate() {
-        return resource.flatMap(ClusterCopy::tls).map(tls -> ClientCertificate.of(name, tls));
+    /** Tells whether a snapshot can succeed without the certificate, whose Secret may not exist yet. */
+    boolean acceptsPlainText() {
+        return endpoints.stream().anyMatch(url -> url.startsWith("http://"));
+    }
+
+    /** Tells whether a backup is that of a member's cluster. */
+    static boolean hasMember(Resource<BackupSpec, BackupStatus> backup, MemberEncryption member) {
+        return member.namespace().equals(backup.meta().namespace())
+                && member.cluster().equals(name(backup));
     }
 
     /** The Secret with the user with which the operator asks the cluster. */

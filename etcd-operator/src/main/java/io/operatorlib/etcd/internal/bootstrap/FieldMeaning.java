@@ -8,6 +8,7 @@ import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.custom.QuantityFormatException;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -48,6 +49,9 @@ final class FieldMeaning {
 
     /** Tells whether two values of a field mean the same; null stands for a field that is left out. */
     static boolean same(String field, @Nullable JsonElement one, @Nullable JsonElement other) {
+        if (Objects.equals(one, other)) {
+            return true;
+        }
         return field.equals(TLS)
                 ? sameTls(meaning(field, one), meaning(field, other))
                 : meaning(field, one).equals(meaning(field, other));

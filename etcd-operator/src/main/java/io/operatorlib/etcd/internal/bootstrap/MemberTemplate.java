@@ -102,8 +102,10 @@ public record MemberTemplate(
         var here = tree();
         var there = desired.tree();
         return differing(here, there, desired).stream()
-                .map(name -> "spec." + name + " (members have " + show(here.get(name)) + ", the spec has "
-                        + show(there.get(name)) + ")")
+                .map(name -> name.equals("tls")
+                        ? MemberTls.difference(tls, desired.tls)
+                        : "spec." + name + " (members have " + show(here.get(name)) + ", the spec has "
+                                + show(there.get(name)) + ")")
                 .toList();
     }
 

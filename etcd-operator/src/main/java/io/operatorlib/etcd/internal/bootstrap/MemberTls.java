@@ -38,4 +38,27 @@ public record MemberTls(
     public MemberTls changing() {
         return new MemberTls(Clients.OPTIONAL, Clients.OPTIONAL, secrets, trust);
     }
+
+    /** A change of the encryption, in words for a user. */
+    static String difference(@Nullable MemberTls present, @Nullable MemberTls next) {
+        return text(present).equals(text(next))
+                ? "spec.tls (the certificate authorities to trust have changed)"
+                : "spec.tls (from " + text(present) + " to " + text(next) + ")";
+    }
+
+    private static String text(@Nullable MemberTls tls) {
+        if (tls == null) {
+            return "plain text";
+        }
+        String clients = tls.clients == Clients.OPTIONAL ? "optional TLS for clients" : "required TLS";
+        return (tls.peers == Clients.OPTIONAL ? "optional TLS for clients and members" : clients)
+                + " with certificates from " + (tls.secrets == null ? "the operator" : text(tls.secrets));
+    }
+
+    private static String text(TlsSpec.Secrets secrets) {
+        return (secrets.server().equals(secrets.peers())
+                        ? "the Secret " + secrets.server()
+                        : "the Secrets " + secrets.server() + " and " + secrets.peers())
+                + (secrets.layout() == TlsSpec.Layout.CORE_OS ? " in the layout CoreOS" : "");
+    }
 }

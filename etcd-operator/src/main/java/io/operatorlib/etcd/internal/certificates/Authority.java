@@ -19,8 +19,9 @@ import java.util.TreeMap;
 record Authority(String trusted, Certificate signer, Certificate next) {
     private static final Duration VALIDITY = Duration.ofDays(3650);
 
-    /** The time that clients have to load what they trust, and their certificates, before the next pass needs that. */
-    static final Duration ADOPTION = Duration.ofDays(1);
+    /** The time that clients have to load what they trust, and their certificates, before the next pass needs that: a day,
+     * and an hour for the kubelet and because certificates are valid from some minutes before their issue. */
+    static final Duration ADOPTION = Duration.ofHours(25);
 
     private static final Certificate NONE = new Certificate("", "");
 
@@ -48,7 +49,7 @@ record Authority(String trusted, Certificate signer, Certificate next) {
     /**
      * The authority after the next pass, if that can begin.
      *
-     * @param trustedByAll whether all members have started with {@link #trusted}
+     * @param trustedByAll whether all members have started with {@link #trusted}, and clients had time to load it
      * @param adopted whether all certificates are from the signer, and clients had time to load them
      */
     Authority advanced(String name, Instant now, boolean trustedByAll, boolean adopted) {

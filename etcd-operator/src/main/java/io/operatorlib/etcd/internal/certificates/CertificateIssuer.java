@@ -53,7 +53,9 @@ public final class CertificateIssuer {
     public CertificateIssuer(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
         this.seen = seen;
         this.inventory = inventory;
-        this.issued = seen.owned(IssuedSecret.class);
+        this.issued = seen.owned(IssuedSecret.class).stream()
+                .filter(secret -> secret.password().isEmpty())
+                .toList();
     }
 
     /** What comes before a plan: the Secrets that it needs, and those that are due. */
@@ -72,7 +74,8 @@ public final class CertificateIssuer {
     private Plan<ClusterStatus> issued(Set<String> members) {
         var found = find(SecretNames.authority(cluster()));
         var authority = found.map(Authority::of)
-                .map(known -> known.advanced(cluster().name(), seen.now(), isTrusted(known), isAdopted(known)))
+                .map(known -> known.advanced(
+                        cluster().name(), seen.now(), isTrusted(known) && isKnownToClients(known), isAdopted(known)))
                 .orElseGet(() -> Authority.create(cluster().name(), seen.now(), trustedBefore()));
         var plan = stored(Plan.withoutStatus(), SecretNames.authority(cluster()), "", authority.files());
         plan = withCertificate(plan, authority, SecretNames.client(cluster().name()), "", List.of());
@@ -120,6 +123,19 @@ public final class CertificateIssuer {
         return certified().stream()
                 .allMatch(pod -> tls(pod).map(MemberTls::trust).equals(trust)
                         && (pod.ready() || !inventory.pods().containsKey(pod.name())));
+    }
+
+    /**
+     * Tells whether clients had time to load the authorities. After a crash their Secret is written later than that of the authority,
+     * so it gets a new certificate together with a new authority, which records the time.
+     */
+    private boolean isKnownToClients(Authority authority) {
+        return !authority.canSign()
+                || find(SecretNames.client(cluster().name()))
+                        .filter(client -> client.authorities().equals(authority.trusted()))
+                        .flatMap(client -> client.certificate().start())
+                        .filter(start -> start.plus(Authority.ADOPTION).isBefore(seen.now()))
+                        .isPresent();
     }
 
     private static Optional<MemberTls> tls(PodView pod) {
@@ -194,7 +210,12 @@ public final class CertificateIssuer {
         boolean good = present.filter(certificate -> !certificate.isDue(seen.now())
                         && certificate.isSignedBy(authority.signer().chain()))
                 .isPresent();
-        if (!good && authority.canSign()) {
+        boolean announces = member.isEmpty()
+                && find(name)
+                        .filter(client ->
+                                !client.authorities().contains(authority.next().chain()))
+                        .isPresent();
+        if ((!good || announces) && authority.canSign()) {
             var certificate = authority.signer().issue(name, names, seen.now(), VALIDITY);
             files.put(Files.COMMON.certificate(), certificate.chain());
             files.put(Files.COMMON.key(), certificate.key());

@@ -30,7 +30,7 @@ public final class EtcdChannels implements AutoCloseable {
     private static final int IDLE_SECONDS = 60;
 
     private final Map<Target, ManagedChannel> channels = new LinkedHashMap<>(16, 0.75f, true);
-    private final UserTokens tokens = new UserTokens();
+    private final UserTokens tokens = new UserTokens(this::disconnect);
 
     /** The channel to a member. If its connection has failed, it reconnects now instead of after the back-off. */
     public Channel of(Target member) {
@@ -49,9 +49,16 @@ public final class EtcdChannels implements AutoCloseable {
 
     /**
      * Gives up the connection to a member, after a request was lost on it; the next request opens a new one. After a
-     * network failure, TCP would repeat what was lost only after a pause that grows to two minutes.
+     * network failure, TCP would repeat what was lost only after a pause that grows to two minutes. A request that
+     * only waited for a login was not lost.
      */
     public void abandon(Target member) {
+        if (!tokens.isLoggingIn(member)) {
+            disconnect(member);
+        }
+    }
+
+    private void disconnect(Target member) {
         ManagedChannel channel;
         synchronized (channels) {
             channel = channels.remove(member);

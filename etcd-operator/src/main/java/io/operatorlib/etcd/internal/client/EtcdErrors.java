@@ -1,7 +1,10 @@
 package io.operatorlib.etcd.internal.client;
 
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
+import java.util.function.Supplier;
 
 /**
  * Translates gRPC errors of etcd: by their code, and by their message only where one code has several meanings.
@@ -43,7 +46,9 @@ public final class EtcdErrors {
         if (message.contains("unhealthy cluster") || message.contains("not enough started")) {
             return Reason.UNHEALTHY;
         }
-        if (message.contains("user name is empty") || message.contains("authentication failed")) {
+        if (message.contains("user name is empty")
+                || message.contains("authentication failed")
+                || message.contains("revision of auth store is old")) {
             return Reason.AUTHENTICATION;
         }
         boolean already = message.contains("already exist") || message.contains("can only promote a learner member");
@@ -61,5 +66,19 @@ public final class EtcdErrors {
             case DEADLINE_EXCEEDED -> "no answer in time";
             default -> "gRPC " + status.getCode();
         };
+    }
+
+    /** Tells whether etcd has issued no token because authentication is off. */
+    public static boolean needsNoUser(Status status) {
+        return String.valueOf(status.getDescription()).contains("authentication is not enabled");
+    }
+
+    /** Sends a request, and translates its error. */
+    public static <R> R call(Supplier<R> request) {
+        try {
+            return request.get();
+        } catch (StatusRuntimeException e) {
+            throw new EtcdException(reason(e.getStatus()), message(e.getStatus()), e);
+        }
     }
 }

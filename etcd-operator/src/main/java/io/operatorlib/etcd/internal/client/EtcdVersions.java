@@ -63,7 +63,7 @@ public final class EtcdVersions {
     }
 
     /** Writes and reads messages without generated classes. */
-    private static final class Fields implements MethodDescriptor.Marshaller<UnknownFieldSet> {
+    static final class Fields implements MethodDescriptor.Marshaller<UnknownFieldSet> {
         @Override
         public InputStream stream(UnknownFieldSet value) {
             return value.toByteString().newInput();

@@ -4,7 +4,15 @@ import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
 
 /** A member, and the credentials with which it is asked. Its certificate must be valid for the host of its peer URL. */
-public record Target(Etcd.Endpoint endpoint, Credentials credentials) {
+public record Target(Etcd.Endpoint endpoint, Logins logins) {
+    public Target(Etcd.Endpoint endpoint, Credentials credentials) {
+        this(endpoint, Logins.of(credentials));
+    }
+
+    Credentials credentials() {
+        return logins.first();
+    }
+
     String clientUrl() {
         return endpoint.clientUrl();
     }
@@ -17,7 +25,7 @@ public record Target(Etcd.Endpoint endpoint, Credentials credentials) {
 
     /** Tells whether another member has the same cluster and user. */
     boolean isBeside(Target other) {
-        return credentials.equals(other.credentials) && domain().equals(other.domain());
+        return logins.equals(other.logins) && domain().equals(other.domain());
     }
 
     /** The DNS name without its first label, which is that of the member. */

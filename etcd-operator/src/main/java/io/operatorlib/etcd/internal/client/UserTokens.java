@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.client;
 
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.SettableFuture;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -17,12 +19,14 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.operatorlib.etcd.EtcdException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +37,27 @@ import org.jspecify.annotations.Nullable;
 final class UserTokens {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** etcd hashes the password, which takes 50 milliseconds on an idle machine. */
-    private static final int SECONDS = 1;
+    /**
+     * etcd hashes the password, which takes 50 milliseconds of CPU time, and seconds under a low CPU limit. So a login may outlast the
+     * call that began it.
+     */
+    private static final int SECONDS = 5;
 
     private final Map<Target, String> tokens = new ConcurrentHashMap<>();
+
+    /** Logins under way. Several observations ask a member at once, and a hash for each call would delay its other clients. */
+    private final Map<Target, ListenableFuture<AuthenticateResponse>> logins = new ConcurrentHashMap<>();
+
+    private final Consumer<Target> lost;
+
+    /** @param lost is told of a member that has not answered a login in time */
+    UserTokens(Consumer<Target> lost) {
+        this.lost = lost;
+    }
+
+    boolean isLoggingIn(Target member) {
+        return logins.keySet().stream().anyMatch(login -> login.endpoint().equals(member.endpoint()));
+    }
 
     /** The channel, on which each call has the token of the member's user. */
     Channel authenticated(Channel channel, Target member) {
@@ -51,6 +72,7 @@ final class UserTokens {
     private final class User extends CallCredentials implements ClientInterceptor {
         private final Channel plain;
         private final Target member;
+        private volatile String borrowed = "";
 
         User(Channel plain, Target member) {
             this.plain = plain;
@@ -70,6 +92,10 @@ final class UserTokens {
                                     if (!status.isOk()) {
                                         forget(member);
                                     }
+                                    if (EtcdErrors.reason(status) == EtcdException.Reason.AUTHENTICATION) {
+                                        // a learner that got its data as a snapshot knows only later tokens
+                                        tokens.values().removeIf(borrowed::equals);
+                                    }
                                     super.onClose(status, trailers);
                                 }
                             },
@@ -85,14 +111,25 @@ final class UserTokens {
                 call.apply(headers(known));
                 return;
             }
-            var user = member.credentials();
-            var answer = AuthGrpc.newFutureStub(plain)
-                    .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-                    .authenticate(AuthenticateRequest.newBuilder()
-                            .setNameBytes(ByteString.copyFromUtf8(user.user()))
-                            .setPasswordBytes(ByteString.copyFromUtf8(user.password()))
-                            .build());
-            Futures.addCallback(answer, applying(call), executor);
+            authenticate(member.logins(), executor, call);
+        }
+
+        private void authenticate(Logins user, Executor executor, MetadataApplier call) {
+            var login = new Target(member.endpoint(), user);
+            var answer = SettableFuture.<AuthenticateResponse>create();
+            var running = logins.putIfAbsent(login, answer);
+            if (running == null) {
+                answer.addListener(() -> logins.remove(login, answer), Runnable::run);
+                answer.setFuture(AuthGrpc.newFutureStub(plain)
+                        .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+                        .authenticate(AuthenticateRequest.newBuilder()
+                                .setNameBytes(
+                                        ByteString.copyFromUtf8(user.first().user()))
+                                .setPasswordBytes(
+                                        ByteString.copyFromUtf8(user.first().password()))
+                                .build()));
+            }
+            Futures.addCallback(running == null ? answer : running, applying(user, executor, call), executor);
         }
 
         /** A learner issues no tokens, and accepts those that a voting member of its cluster has issued. */
@@ -103,7 +140,7 @@ final class UserTokens {
                     .findFirst();
         }
 
-        private FutureCallback<AuthenticateResponse> applying(MetadataApplier call) {
+        private FutureCallback<AuthenticateResponse> applying(Logins user, Executor executor, MetadataApplier call) {
             return new FutureCallback<>() {
                 @Override
                 public void onSuccess(@Nullable AuthenticateResponse response) {
@@ -118,12 +155,21 @@ final class UserTokens {
                     String message = String.valueOf(status.getDescription());
                     Optional<String> ofAnother =
                             message.contains("not supported for learner") ? tokenOfAnother() : Optional.empty();
-                    if (message.contains("authentication is not enabled")) {
+                    if (EtcdErrors.needsNoUser(status)) {
                         call.apply(new Metadata());
                     } else if (ofAnother.isPresent()) {
+                        borrowed = ofAnother.get();
                         call.apply(headers(ofAnother.get()));
-                    } else {
+                    } else if (EtcdErrors.reason(status) != EtcdException.Reason.AUTHENTICATION) {
                         call.fail(status);
+                        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                            lost.accept(member);
+                        }
+                    } else if (user.fallback() != null) {
+                        authenticate(user.fallback(), executor, call);
+                    } else {
+                        // gRPC would replace etcd's INVALID_ARGUMENT with INTERNAL
+                        call.fail(Status.UNAUTHENTICATED.withDescription(message));
                     }
                 }
             };

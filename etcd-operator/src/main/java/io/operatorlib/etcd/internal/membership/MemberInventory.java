@@ -22,6 +22,7 @@ import io.operatorlib.etcd.internal.pods.MemberVolume;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.TlsSpec;
+import io.operatorlib.etcd.internal.tls.OperatorUser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +50,8 @@ public record MemberInventory(
         Instant now,
         Map<String, PodView> pods,
         Map<String, V1PersistentVolumeClaim> claims,
-        Credentials credentials) {
+        Credentials credentials,
+        @Nullable OperatorUser ownUser) {
 
     public static MemberInventory of(Observed<ClusterSpec, ?> seen) {
         var restoration = BootstrapRecord.find(seen).flatMap(Restoration::find);
@@ -66,7 +68,18 @@ public record MemberInventory(
             }
         }
         return new MemberInventory(
-                seen.meta(), seen.now(), pods, claims, MemberSecrets.credentials(seen, pods.values()));
+                seen.meta(),
+                seen.now(),
+                pods,
+                claims,
+                MemberSecrets.credentials(seen, pods.values()),
+                OperatorUser.find(seen).orElse(null));
+    }
+
+    /** The client, with the certificates and the users for these members. */
+    public Etcd client(Etcd etcd) {
+        Etcd declared = etcd.with(credentials);
+        return ownUser == null ? declared : declared.preferring(OperatorUser.NAME, ownUser.password());
     }
 
     /** The names of all pods and claims. */

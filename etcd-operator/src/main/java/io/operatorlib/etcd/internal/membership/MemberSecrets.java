@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.membership;
 
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
@@ -25,17 +26,37 @@ public final class MemberSecrets {
     private static final Duration CHANGED = Duration.ofSeconds(15);
     private static final Duration NOTHING_TO_READ = Duration.ofHours(1);
 
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /** The last content is used during so many failed reads in a row. A failure that lasts longer is reported. */
+    private static final int TOLERATED_FAILURES = 10;
+
     private MemberSecrets() {}
 
     /** The time until the Secrets are read again. */
     public static Duration interval(Observed<ClusterSpec, ClusterStatus> seen) {
+        var last = seen.externalState(NamedSecrets.class).known();
+        if (last.filter(named -> named.failedReads() == 0 && named.isFor(seen.spec()))
+                .isEmpty()) {
+            return RETRY;
+        }
         return NamedSecrets.areNamed(seen.spec()) || former(seen) != null ? CHANGED : NOTHING_TO_READ;
     }
 
     /** Reads the Secrets that the spec names, and those that members still use. */
     public static NamedSecrets read(
             Observed<ClusterSpec, ClusterStatus> seen, Function<String, Optional<V1Secret>> secrets) {
-        return NamedSecrets.read(seen, former(seen), secrets);
+        try {
+            return NamedSecrets.read(seen, former(seen), secrets);
+        } catch (RuntimeException e) {
+            var state = seen.externalState(NamedSecrets.class);
+            var last = state.known().orElse(NamedSecrets.NONE);
+            boolean reported = state instanceof ExternalState.Unknown<NamedSecrets> unknown && !unknown.pending();
+            if (reported || last.failedReads() >= TOLERATED_FAILURES) {
+                throw e;
+            }
+            return last.afterFailedRead();
+        }
     }
 
     /** The Secrets that members use and the spec does not name; null if there are none. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -38,16 +39,17 @@ public record Survivors(List<Etcd.Survivor> members) {
             }
             var inventory = MemberInventory.of(seen);
             var names = new HashSet<String>(); // a member may have two endpoints
-            return new Survivors(etcd
-                    .with(inventory.credentials())
-                    .survivors(BootstrapRecord.read(map.get()).clusterId(), inventory.endpoints())
-                    .stream()
-                    .filter(member -> names.add(Addresses.memberName(seen.meta(), member.peerUrl())))
-                    .sorted(Comparator.comparing(Etcd.Survivor::index)
-                            .thenComparing(Etcd.Survivor::term)
-                            .reversed()
-                            .thenComparing(Etcd.Survivor::peerUrl))
-                    .toList());
+            return new Survivors(
+                    inventory
+                            .client(etcd)
+                            .survivors(BootstrapRecord.read(map.get()).clusterId(), inventory.endpoints())
+                            .stream()
+                            .filter(member -> names.add(Addresses.memberName(seen.meta(), member.peerUrl())))
+                            .sorted(Comparator.comparing(Etcd.Survivor::index)
+                                    .thenComparing(Etcd.Survivor::term)
+                                    .reversed()
+                                    .thenComparing(Etcd.Survivor::peerUrl))
+                            .toList());
         }
 
         /** The time until the members are asked again. */
@@ -60,12 +62,21 @@ public record Survivors(List<Etcd.Survivor> members) {
         }
     }
 
-    /** What these members know, and how to go on with the data of the first one. */
-    public String advice(Meta cluster) {
+    /**
+     * What these members know, and how to go on with the data of the first one.
+     *
+     * @param withVolume a member whose data is on a volume
+     */
+    public String advice(Meta cluster, Optional<String> withVolume) {
         if (members.isEmpty()) {
-            return "No member answers. As soon as one does, its data can be restored for all: see its pod. If none ever does,"
-                    + " restore a backup: "
-                    + declaration(cluster, "store: {type: S3, path: BUCKET/PREFIX, secret: NAME}");
+            return "No member answers: after a restart, and for a login, a member needs a quorum. "
+                    + withVolume
+                            .map(member -> "To go on with the data on the volume of " + member
+                                    + ", without the last writes if only other members had them, create: "
+                                    + declaration(
+                                            cluster, "volume: {claimName: " + member + "}, file: data/member/snap/db"))
+                            .orElse("If none answers soon, restore a backup: "
+                                    + declaration(cluster, "store: {type: S3, path: BUCKET/PREFIX, secret: NAME}"));
         }
         // without the term: in etcd 3.4 each attempt at an election raises it, and the condition would change with it
         String known = members.stream()

@@ -31,6 +31,8 @@ import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.tls.IssuedSecret;
 import io.operatorlib.etcd.internal.tls.NamedSecrets;
+import io.operatorlib.etcd.internal.users.ChangeUsers;
+import io.operatorlib.etcd.internal.users.Users;
 
 /** The controllers of the operator, one for each kind of custom resource. */
 public final class Controllers {
@@ -55,6 +57,8 @@ public final class Controllers {
                         .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))
                         .polls(ClusterVersion.class, VersionObserver::interval, new VersionObserver(etcd))
                         .polls(Survivors.class, Survivors.Observer::interval, new Survivors.Observer(etcd))
+                        .polls(Users.class, Users.Observer::interval, new Users.Observer(etcd))
+                        .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
                         .handles(EtcdAct.class, new MembershipActionHandler(etcd))
                         .handles(RestoredMember.class, new RestoredMember.Handler(etcd))
                         .gauges(ClusterGauges::of))

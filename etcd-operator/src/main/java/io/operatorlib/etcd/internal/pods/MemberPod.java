@@ -45,7 +45,7 @@ public final class MemberPod {
     static final String GATE = EtcdCluster.GROUP + "/listed";
     public static final String CONTAINER = "etcd";
 
-    private static final String NODE = "kubernetes.io/hostname";
+    static final String NODE = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String DATA_VOLUME = "data";
     private static final String DATA_MOUNT = "/var/lib/etcd";

@@ -1,15 +1,20 @@
 package io.operatorlib.etcd.internal.pods;
 
 import io.kubernetes.client.openapi.models.V1Affinity;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodAffinity;
+import io.kubernetes.client.openapi.models.V1PodAffinityTerm;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.Restoration;
 import io.operatorlib.etcd.internal.naming.Annotations;
 import io.operatorlib.etcd.internal.naming.Labels;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.spec.SnapshotVolume;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The pod and the volume claim of a member that restores data beside the members of its cluster. The pod has not the labels of
@@ -49,6 +54,25 @@ public final class RestoringMember {
             spec.affinity(
                     new V1Affinity().nodeAffinity(affinity.getNodeAffinity()).podAffinity(affinity.getPodAffinity()));
         }
+        sourceMember()
+                .ifPresent(member -> spec.affinity(Objects.requireNonNullElseGet(spec.getAffinity(), V1Affinity::new)
+                        .podAffinity(beside(member))));
         return pod;
+    }
+
+    /** The member whose pod has the volume with the data, which may be usable on that node only. */
+    private Optional<String> sourceMember() {
+        return record.restore()
+                .map(restore -> restore.source().volume())
+                .map(SnapshotVolume::claimName)
+                .filter(claim -> seen.owned(PodView.class).stream()
+                        .anyMatch(pod -> pod.name().equals(claim)));
+    }
+
+    private V1PodAffinity beside(String member) {
+        return new V1PodAffinity()
+                .addRequiredDuringSchedulingIgnoredDuringExecutionItem(new V1PodAffinityTerm()
+                        .topologyKey(MemberPod.NODE)
+                        .labelSelector(new V1LabelSelector().matchLabels(Labels.of(seen.meta(), member))));
     }
 }

@@ -33,7 +33,8 @@ import java.util.Optional;
  *   <li>the cluster hibernates: {@link Hibernation}
  *   <li>etcd does not answer: {@link UnreachableCluster}
  * </ol>
- * {@link RestoreSteps} adds what an EtcdRestore requests. {@link StatusReport} then adds the status, the conditions and the Events.
+ * {@link RestoreSteps} adds what an EtcdRestore requests, and {@link UserSteps} the changes of users.
+ * {@link StatusReport} then adds the status, the conditions and the Events.
  */
 public final class ClusterReconciler {
     private ClusterReconciler() {}
@@ -49,8 +50,8 @@ public final class ClusterReconciler {
             return Plan.withoutStatus(); // Kubernetes deletes what the cluster owns; that needs no quorum
         }
         var inventory = MemberInventory.of(seen);
-        var next = RestoreSteps.with(seen, inventory, operatorImage, nextSteps(seen, inventory, operatorImage))
-                .after(seen);
+        var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, nextSteps(seen, inventory, operatorImage));
+        var next = UserSteps.with(seen, ofMembers).after(seen);
         if (next.reason() == Reason.ASKING) {
             return next.plan();
         }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports whether the connections to a cluster are encrypted, and whether its Secrets can be used. */
@@ -49,7 +51,9 @@ final class EncryptionReport {
         if (ClusterTls.isPending(seen)) {
             return plan.condition(Condition.unknown(SECRETS_VALID, "NotRead", ClusterTls.NOT_READ));
         }
-        String problems = String.join("; ", tls.problems());
+        var ofUsers = ClusterTls.named(seen).known().stream().flatMap(named -> named.passwords().problems().stream());
+        String problems =
+                Stream.concat(tls.problems().stream(), ofUsers).distinct().collect(Collectors.joining("; "));
         if (!problems.isEmpty()) {
             return plan.condition(Condition.of(SECRETS_VALID, false, "SecretInvalid", problems))
                     .warningEvent("SecretInvalid", problems);

@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.naming.Addresses;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.rollout.Rollout;
 import io.operatorlib.etcd.internal.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
@@ -49,13 +50,11 @@ final class MemberTemplates {
 
     private RolloutTarget target(
             List<String> members, Optional<String> example, List<EtcdRelease> observed, List<String> peerUrls) {
-        return RolloutTarget.of(
-                seen,
-                record,
-                example.map(name -> inventory.template(name, record)).orElseGet(record::template),
-                members.stream().map(name -> inventory.template(name, record)).toList(),
-                observed,
-                peerUrls);
+        var present = example.map(name -> inventory.template(name, record)).orElseGet(record::template);
+        var templates =
+                members.stream().map(name -> inventory.template(name, record)).toList();
+        return new UpgradeSnapshot(seen, inventory, record)
+                .applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls), present);
     }
 
     private String name(Membership.Member member) {

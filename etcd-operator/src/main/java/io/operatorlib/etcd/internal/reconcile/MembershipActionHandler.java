@@ -32,7 +32,7 @@ public final class MembershipActionHandler implements ActionHandler<EtcdAct, Clu
     @Override
     public void handle(EtcdAct act, Observed<ClusterSpec, ClusterStatus> seen, ActionContext context) {
         var inventory = MemberInventory.of(seen);
-        new MembershipActionHandler(etcd.with(inventory.credentials())).handle(act, inventory.endpoints(), context);
+        new MembershipActionHandler(inventory.client(etcd)).handle(act, inventory.endpoints(), context);
     }
 
     private void handle(EtcdAct act, List<Etcd.Endpoint> endpoints, ActionContext context) {

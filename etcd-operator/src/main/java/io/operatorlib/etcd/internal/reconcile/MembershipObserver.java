@@ -52,8 +52,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         if (endpoints.isEmpty()) {
             throw new EtcdException(EtcdException.Reason.NO_QUORUM, "no member's pod has an address");
         }
-        return etcd.with(inventory.credentials())
-                .observe(BootstrapRecord.read(map.get()).clusterId(), endpoints);
+        return inventory.client(etcd).observe(BootstrapRecord.read(map.get()).clusterId(), endpoints);
     }
 
     /** The time until the next observation. It is short while a pod is not ready. */
@@ -72,8 +71,13 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         return switch (next.reason()) {
             case ALL_SERVING, PAUSED -> inventory.pods().values().stream().allMatch(PodView::ready) ? AT_REST : UNEASY;
             case HIBERNATED, SPEC_INVALID, OLD_OPERATOR, OLD_MEMBERS -> AT_REST;
-            case DATA_LOST, QUORUM_LOST, FOREIGN_MEMBER, MEMBER_COMPLAINS, AUTHENTICATION_ENABLED, WRONG_VERSION ->
-                BLOCKED;
+            case DATA_LOST,
+                    QUORUM_LOST,
+                    FOREIGN_MEMBER,
+                    MEMBER_COMPLAINS,
+                    AUTHENTICATION_ENABLED,
+                    SNAPSHOT_PENDING,
+                    WRONG_VERSION -> BLOCKED;
             case MEMBER_SILENT, POD_LEAVING, ETCD_UNREACHABLE, POD_NOT_RUNNING, TOO_FEW_HEALTHY, BOOTSTRAP_BROKEN ->
                 UNEASY;
             default -> IN_MOTION;

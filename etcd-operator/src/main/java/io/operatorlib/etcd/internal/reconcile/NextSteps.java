@@ -68,6 +68,13 @@ record NextSteps(
                 plan, Reason.OBJECT_REFUSED, "the API server refuses " + text, false, record, members, target, rollout);
     }
 
+    /** The same steps of a cluster that is not ready, even if all members serve. */
+    NextSteps unfinished(String why) {
+        return reason == Reason.ALL_SERVING
+                ? new NextSteps(plan, Reason.CHANGING, why, false, record, members, target, rollout)
+                : this;
+    }
+
     NextSteps with(Plan<ClusterStatus> other) {
         return new NextSteps(other, reason, message, blocked, record, members, target, rollout);
     }

@@ -144,7 +144,8 @@ final class RestoreSteps {
                 new SeedRestore(
                                 operatorImage.orElseThrow(),
                                 request.spec().source(),
-                                request.spec().member())
+                                request.spec().member(),
+                                seen.spec().userSecret())
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),

@@ -32,7 +32,7 @@ public record RestoredMember(long clusterId, Etcd.Endpoint endpoint) implements 
     public record Handler(Etcd etcd) implements ActionHandler<RestoredMember, ClusterSpec, ClusterStatus> {
         @Override
         public void handle(RestoredMember act, Observed<ClusterSpec, ClusterStatus> seen, ActionContext context) {
-            var client = etcd.with(MemberInventory.of(seen).credentials());
+            var client = MemberInventory.of(seen).client(etcd);
             try {
                 var membership = client.observe(act.clusterId(), List.of(act.endpoint()));
                 boolean complains = membership.members().stream()

@@ -44,8 +44,19 @@ final class RolloutSteps {
         return switch (target.state()) {
             case REFUSED -> new Rollout.Done();
             case WAITING -> preparation();
-            case ACTIVE -> startsNewVersion(rollout) ? versionStep(rollout) : rollout.next();
+            case ACTIVE -> startsNewVersion(rollout) ? versionStep(rollout) : sameVersionStep(rollout);
         };
+    }
+
+    /** etcd raises the cluster version within seconds once all members run a newer one. An older member could not start then. */
+    private Rollout.Step sameVersionStep(Rollout rollout) {
+        return rollout.allRunNewerMinor()
+                        && version().known().filter(ClusterVersion::downgrading).isEmpty()
+                ? new Rollout.Wait(
+                        Reason.VERSION_PENDING,
+                        "all members run a newer version already, and must agree on it before they can go back",
+                        false)
+                : rollout.next();
     }
 
     private Rollout.Step preparation() {

@@ -16,6 +16,7 @@ import io.operatorlib.etcd.internal.membership.Quorum;
 import io.operatorlib.etcd.internal.naming.Labels;
 import io.operatorlib.etcd.internal.rollout.Rollout;
 import io.operatorlib.etcd.internal.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.SpecCheck;
@@ -36,6 +37,7 @@ final class ServingCluster {
     private final RolloutTarget target;
     private final List<Member> members;
     private final Rollout rollout;
+    private final UpgradeSnapshot snapshot;
 
     ServingCluster(
             Observed<ClusterSpec, ClusterStatus> seen,
@@ -48,6 +50,7 @@ final class ServingCluster {
         this.map = map;
         this.record = record;
         this.membership = membership;
+        this.snapshot = new UpgradeSnapshot(seen, inventory, record);
         var templates = new MemberTemplates(seen, inventory, record);
         this.target = templates.target(membership);
         this.members = inventory.members(membership, target.template());
@@ -70,9 +73,12 @@ final class ServingCluster {
         }
         var decision = Planner.plan(rollout.members(), size);
         if (decision instanceof Decision.Settled) {
+            if (snapshot.holds(target) && !isCorrupt()) {
+                return rolloutSteps.of(snapshot.requested(base(size, false)), snapshot.waiting());
+            }
             var step = isCorrupt() ? new Rollout.Done() : rolloutSteps.next(rollout);
             if (step instanceof Rollout.Done) {
-                return settled(base(size, false));
+                return settled(snapshot.ended(base(size, false)));
             }
             boolean blocked = step instanceof Rollout.Wait wait && wait.blocked();
             return rolloutSteps.of(base(size, !blocked), step);

@@ -16,6 +16,7 @@ import io.operatorlib.etcd.internal.naming.Addresses;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.rollout.Rollout;
 import io.operatorlib.etcd.internal.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.SpecCheck;
@@ -61,8 +62,10 @@ final class StatusReport {
                 .condition(progressing())
                 .condition(specAccepted())
                 .condition(faultTolerant());
-        return warned(
-                encryption.reported(settingsSafe().map(reported::condition).orElse(reported)));
+        var safe = settingsSafe().map(reported::condition).orElse(reported);
+        var snapshot =
+                next.record().flatMap(record -> new UpgradeSnapshot(seen, inventory, record).condition(next.target()));
+        return warned(encryption.reported(snapshot.map(safe::condition).orElse(safe)));
     }
 
     private ClusterStatus status() {
@@ -203,6 +206,9 @@ final class StatusReport {
     }
 
     private String accepted() {
+        if (next.reason() == Reason.SNAPSHOT_PENDING) {
+            return "the members will be changed after a snapshot";
+        }
         return next.rollout().filter(Rollout::isUnderWay).isPresent()
                 ? "the members are being changed to match the spec"
                 : "the members match the spec";

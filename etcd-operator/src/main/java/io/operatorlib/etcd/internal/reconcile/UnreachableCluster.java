@@ -96,6 +96,12 @@ final class UnreachableCluster {
         return plan;
     }
 
+    private Optional<String> withVolume(List<String> members) {
+        return members.stream()
+                .filter(name -> hasData(name) && inventory.keptOnVolume(name))
+                .findFirst();
+    }
+
     private NextSteps diagnose(Plan<ClusterStatus> plan, List<String> members, String why) {
         long withData = members.stream().filter(this::hasData).count();
         String counted = withData + " of " + members.size() + " members have their data; lost: "
@@ -117,7 +123,7 @@ final class UnreachableCluster {
                                     + seen.externalState(Survivors.class)
                                             .known()
                                             .orElse(Survivors.NONE)
-                                            .advice(seen.meta()))
+                                            .advice(seen.meta(), withVolume(members)))
                     : NextSteps.blocked(
                             plan,
                             Reason.BOOTSTRAP_BROKEN,

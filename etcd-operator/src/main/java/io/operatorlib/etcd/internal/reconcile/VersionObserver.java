@@ -7,6 +7,7 @@ import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
+import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
@@ -33,7 +34,7 @@ public final class VersionObserver implements ExternalStateSource<ClusterSpec, C
                 .filter(BootstrapRecord::hasFormed)
                 .orElseThrow(() -> new EtcdException(EtcdException.Reason.NO_QUORUM, "the cluster has not formed"));
         var inventory = MemberInventory.of(seen);
-        return etcd.with(inventory.credentials()).version(record.clusterId(), inventory.endpoints());
+        return inventory.client(etcd).version(record.clusterId(), inventory.endpoints());
     }
 
     /** The time until the next observation. */
@@ -42,6 +43,16 @@ public final class VersionObserver implements ExternalStateSource<ClusterSpec, C
                 .map(BootstrapRecord::read)
                 .flatMap(record -> record.rollouts().minor());
         var declared = EtcdRelease.parse(seen.spec().version()).map(EtcdRelease::minor);
-        return recorded.isPresent() && (seen.spec().isPaused() || recorded.equals(declared)) ? AT_REST : UPGRADING;
+        return recorded.isPresent()
+                        && (seen.spec().isPaused() || (recorded.equals(declared) && !hasNewerPod(seen, recorded.get())))
+                ? AT_REST
+                : UPGRADING;
+    }
+
+    /** While an upgrade is being set back, etcd may still complete it. */
+    private static boolean hasNewerPod(Observed<?, ?> seen, int minor) {
+        return seen.owned(PodView.class).stream()
+                .flatMap(pod -> pod.template().stream())
+                .anyMatch(template -> !template.isBefore(minor + 1));
     }
 }

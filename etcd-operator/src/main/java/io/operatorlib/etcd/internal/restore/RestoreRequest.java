@@ -40,6 +40,7 @@ public record RestoreRequest(
         Instant madeAt,
         boolean deleting,
         @Nullable String outcome) {
+    private static final Gson GSON = new Gson();
 
     /** The value of the label {@code app} of requests, and of the pod of a member that restores. */
     public static final String APP = "etcd-restore";
@@ -72,7 +73,7 @@ public record RestoreRequest(
                 text(data.get(RESTORE_UID)),
                 text(data.get(CLUSTER)),
                 text(data.get(CLUSTER_UID)),
-                Objects.requireNonNullElse(new Gson().fromJson(data.get(SPEC), RestoreSpec.class), EMPTY),
+                Objects.requireNonNullElse(GSON.fromJson(data.get(SPEC), RestoreSpec.class), EMPTY),
                 made == null ? Instant.EPOCH : made.toInstant(),
                 meta.getDeletionTimestamp() != null,
                 annotations.get(OUTCOME));
@@ -89,7 +90,7 @@ public record RestoreRequest(
         data.put(RESTORE_UID, seen.meta().uid());
         data.put(CLUSTER, Objects.requireNonNull(seen.spec().cluster()));
         data.put(CLUSTER_UID, clusterUid);
-        data.put(SPEC, new Gson().toJson(seen.spec()));
+        data.put(SPEC, GSON.toJson(seen.spec()));
         return new V1ConfigMap()
                 .metadata(seen.ownedMeta(seen.meta().name() + "-restore").labels(Map.of(Labels.APP, APP)))
                 .immutable(true)

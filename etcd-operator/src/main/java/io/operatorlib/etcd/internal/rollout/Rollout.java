@@ -8,6 +8,7 @@ import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.membership.Quorum;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,9 @@ public final class Rollout {
     private final RolloutTarget target;
     private final boolean persistent;
     private final boolean agreed;
+
+    /** By the template of a member. Nearly every question needs them, and templates are compared as JSON trees. */
+    private final IdentityHashMap<MemberTemplate, MemberChange> changes = new IdentityHashMap<>();
 
     /**
      * A member together with the template of its pod.
@@ -106,7 +110,9 @@ public final class Rollout {
     }
 
     private MemberChange change(Unit unit) {
-        return target.isActive() ? MemberChange.between(unit.template(), target.template()) : MemberChange.NONE;
+        return target.isActive()
+                ? changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()))
+                : MemberChange.NONE;
     }
 
     private boolean behind(Unit unit) {
@@ -132,6 +138,16 @@ public final class Rollout {
                 && unit.runs()
                         .filter(release -> release.minor() >= FIRST_PREPARED)
                         .isPresent();
+    }
+
+    /** Tells whether all members run a newer minor version than that of the template. */
+    public boolean allRunNewerMinor() {
+        int minor = target.template().release().map(EtcdRelease::minor).orElse(Integer.MAX_VALUE);
+        return units.stream()
+                .allMatch(unit -> behind(unit)
+                        && unit.runs()
+                                .filter(release -> release.minor() > minor)
+                                .isPresent());
     }
 
     /** The number of voting members. */

@@ -80,7 +80,8 @@ public final class UpgradePath {
         if (declared.minor() == cluster) {
             return new Through(List.of(declared));
         }
-        boolean mixed = running.stream().anyMatch(release -> release.minor() > cluster);
+        // an older member was set back just when etcd raised the cluster version, and cannot start
+        boolean mixed = running.stream().anyMatch(release -> release.minor() != cluster);
         if (declared.minor() < cluster - 1 || cluster < DOWNGRADES_FROM) {
             return new Refused("etcd 3." + cluster + " cannot go back to " + declared
                     + ": to use that version, restore a backup made with it into a new cluster");

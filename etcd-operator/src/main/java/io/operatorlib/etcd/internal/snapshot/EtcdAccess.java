@@ -9,8 +9,10 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
+import io.operatorlib.etcd.internal.client.EtcdErrors;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.tls.Certificate;
@@ -41,10 +43,20 @@ record EtcdAccess(Map<String, String> environment) {
     ManagedChannel open(URI endpoint) {
         boolean tls = "https".equals(endpoint.getScheme());
         int port = endpoint.getPort() == -1 ? 2379 : endpoint.getPort();
-        return Grpc.newChannelBuilderForAddress(
-                        endpoint.getHost(), port, tls ? certificates() : InsecureChannelCredentials.create())
-                .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
-                .build();
+        try {
+            return Grpc.newChannelBuilderForAddress(
+                            endpoint.getHost(), port, tls ? certificates() : InsecureChannelCredentials.create())
+                    .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                    .build();
+        } catch (IllegalArgumentException e) {
+            if (!tls) {
+                throw e;
+            }
+            throw new SnapshotException(
+                    Reason.EtcdCredentials,
+                    "the certificates for " + endpoint + " cannot be used: " + e.getMessage(),
+                    e);
+        }
     }
 
     private ChannelCredentials certificates() {
@@ -80,13 +92,21 @@ record EtcdAccess(Map<String, String> environment) {
         var parts = user.get().split(":", 2);
         String password =
                 parts.length == 2 ? parts[1] : value("ETCDCTL_PASSWORD").orElse("");
-        var token = AuthGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(atMost)
-                .authenticate(AuthenticateRequest.newBuilder()
-                        .setName(parts[0])
-                        .setPassword(password)
-                        .build())
-                .getToken();
+        String token;
+        try {
+            token = AuthGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(atMost)
+                    .authenticate(AuthenticateRequest.newBuilder()
+                            .setName(parts[0].strip())
+                            .setPassword(password)
+                            .build())
+                    .getToken();
+        } catch (StatusRuntimeException e) {
+            if (EtcdErrors.needsNoUser(e.getStatus())) {
+                return channel;
+            }
+            throw e;
+        }
         var headers = new Metadata();
         headers.put(TOKEN, token);
         return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));

@@ -59,6 +59,12 @@ final class EtcdMember implements AutoCloseable {
         return status;
     }
 
+    /** Tells whether the same member has answered at another endpoint. */
+    boolean isSame(EtcdMember other) {
+        return clusterId().equals(other.clusterId())
+                && status.getHeader().getMemberId() == other.status.getHeader().getMemberId();
+    }
+
     String clusterId() {
         return Long.toHexString(status.getHeader().getClusterId());
     }

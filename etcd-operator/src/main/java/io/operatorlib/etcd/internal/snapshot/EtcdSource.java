@@ -21,7 +21,12 @@ record EtcdSource(EtcdMember member, List<EtcdMember> all) implements AutoClosea
         var failures = new ArrayList<SnapshotException>();
         for (URI endpoint : endpoints) {
             try {
-                members.add(EtcdMember.open(endpoint, access));
+                var member = EtcdMember.open(endpoint, access);
+                if (members.stream().anyMatch(member::isSame)) {
+                    member.close();
+                } else {
+                    members.add(member);
+                }
             } catch (SnapshotException e) {
                 failures.add(e);
             }

@@ -86,7 +86,9 @@ final class FetchCommand {
         if (manifest != null) {
             check(key, manifest);
         }
-        var index = download(key, manifest, into);
+        var index = MemberDatabase.isAt(store.url(key))
+                ? MemberDatabase.copy(store, key, into, progress)
+                : download(key, manifest, into);
         if (manifest != null) {
             return manifest.result(store, key);
         }

@@ -124,7 +124,20 @@ public record ClusterSpec(
                         + " The user needs the role root. Default: none, for a cluster without authentication.")
         @MaxLength(253)
         @Nullable
-        String userSecret) {
+        String userSecret,
+
+        @Description(
+                "Name of an EtcdBackup of this cluster. A change of version begins only after a new snapshot has been"
+                        + " stored with its settings and verified. Default: no snapshot is taken.")
+        @MaxLength(253)
+        @Nullable
+        String upgradeBackup,
+
+        @Description(
+                "The users of etcd and their rights. Needs userSecret with the user root, and etcd 3.5 or later. Default:"
+                        + " the operator changes no user, and turns authentication neither on nor off.")
+        @Nullable
+        AuthSpec authentication) {
 
     /** The kind with this spec. */
     public static final Kind<ClusterSpec, ClusterStatus> KIND =
@@ -145,6 +158,8 @@ public record ClusterSpec(
                 null,
                 spec.legacy(),
                 spec.paused(),
+                null,
+                null,
                 null,
                 null,
                 null);

@@ -22,6 +22,16 @@ public record TlsSpec(
     /** The field of {@code spec.legacy} with the settings of the CoreOS operator. */
     static final String LEGACY = "TLS";
 
+    /** Tells whether members refuse clients in plain text. */
+    public boolean isRequired() {
+        return clients == Clients.REQUIRED;
+    }
+
+    /** Tells whether members have their certificates from the same place with the other settings. */
+    public boolean hasMembersOf(TlsSpec other) {
+        return secrets == null ? other.secrets == null : secrets.hasMembersOf(other.secrets);
+    }
+
     /** Which connections clients may open. */
     public enum Clients {
         /** Plain text and TLS. */

@@ -29,9 +29,7 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
     }
 
     public static ClusterTls of(Observed<ClusterSpec, ?> seen) {
-        var read = NamedSecrets.areNamed(seen.spec())
-                ? seen.externalState(NamedSecrets.class)
-                : ExternalState.known(NamedSecrets.NONE);
+        var read = named(seen);
         var named = read.known().orElse(NamedSecrets.NONE);
         var problems = read instanceof ExternalState.Unknown<NamedSecrets> unknown && !unknown.pending()
                 ? List.of(unknown.reason())
@@ -60,11 +58,20 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
                         .filter(end -> !end.equals(Instant.MAX));
     }
 
-    /** Tells whether the Secrets that the spec names have not been read since the start of the operator. */
+    /** Tells whether the Secrets that the spec names have not been read since the start of the operator, or since an edit. */
     public static boolean isPending(Observed<ClusterSpec, ?> seen) {
-        return NamedSecrets.areNamed(seen.spec())
-                && seen.externalState(NamedSecrets.class) instanceof ExternalState.Unknown<NamedSecrets> unknown
-                && unknown.pending();
+        return named(seen) instanceof ExternalState.Unknown<NamedSecrets> unknown && unknown.pending();
+    }
+
+    /** The Secrets that the spec names now. */
+    public static ExternalState<NamedSecrets> named(Observed<ClusterSpec, ?> seen) {
+        if (!NamedSecrets.areNamed(seen.spec())) {
+            return ExternalState.known(NamedSecrets.NONE);
+        }
+        var read = seen.externalState(NamedSecrets.class);
+        return read.known().filter(named -> !named.isFor(seen.spec())).isPresent()
+                ? ExternalState.pending(NOT_READ)
+                : read;
     }
 
     /** Tells whether the operator has an authority with its key. It has none while that of a deleted Secret is replaced. */

@@ -13,12 +13,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A Secret with a certificate that the operator has issued.
+ * A Secret with a certificate or a password that the operator has issued.
  *
  * @param member the name of the member to which it belongs; empty for that of clients and that of the authority
  * @param authorities the certificates to trust, in PEM
  * @param certificate without its key if it belongs to a member, whose key the operator does not need
  * @param next the authority that will replace this one, if it is one
+ * @param password of the {@link OperatorUser}; empty in Secrets with certificates
  */
 public record IssuedSecret(
         String namespace,
@@ -27,7 +28,8 @@ public record IssuedSecret(
         String member,
         String authorities,
         Certificate certificate,
-        Certificate next) {
+        Certificate next,
+        String password) {
 
     /** Those of all clusters. */
     public static final Selection<V1Secret, IssuedSecret> SELECTION =
@@ -49,7 +51,8 @@ public record IssuedSecret(
                 text(data, Files.COMMON.authorities()),
                 new Certificate(
                         text(data, Files.COMMON.certificate()), member.isEmpty() ? text(data, Files.COMMON.key()) : ""),
-                new Certificate(text(data, NEXT_CERTIFICATE), text(data, NEXT_KEY)));
+                new Certificate(text(data, NEXT_CERTIFICATE), text(data, NEXT_KEY)),
+                text(data, "password"));
     }
 
     /** The Secret with this name, if the operator has issued one for the cluster. */

@@ -10,6 +10,7 @@ import io.operatorlib.etcd.internal.spec.TlsSpec.Files;
 import io.operatorlib.tls.Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,17 +24,49 @@ import org.jspecify.annotations.Nullable;
  * @param credentials with which the operator asks etcd
  * @param problems of the Secrets, each with the name of one; empty if they can be used
  * @param expiry the earliest end of a certificate; {@link Instant#MAX} if there is none
+ * @param passwords of the declared users. Their problems do not keep members from being changed
+ * @param names what the spec named when the Secrets were read
+ * @param failedReads the number of reads that have failed since
  */
-public record NamedSecrets(String authorities, Credentials credentials, List<String> problems, Instant expiry) {
+public record NamedSecrets(
+        String authorities,
+        Credentials credentials,
+        List<String> problems,
+        Instant expiry,
+        Passwords passwords,
+        Names names,
+        int failedReads) {
     /** There is nothing to read. */
-    public static final NamedSecrets NONE = new NamedSecrets("", Credentials.NONE, List.of(), Instant.MAX);
+    public static final NamedSecrets NONE = new NamedSecrets(
+            "", Credentials.NONE, List.of(), Instant.MAX, Passwords.NONE, new Names(null, null, List.of()), 0);
+
+    /** The fields of a spec that name Secrets. */
+    public record Names(
+            TlsSpec.@Nullable Secrets certificates,
+            @Nullable String user,
+            List<String> passwords) {
+        static Names of(ClusterSpec spec) {
+            return new Names(
+                    spec.tls() == null ? null : spec.tls().secrets(), spec.userSecret(), Passwords.named(spec));
+        }
+    }
 
     public NamedSecrets {
         problems = List.copyOf(problems);
     }
 
     public static boolean areNamed(ClusterSpec spec) {
-        return (spec.tls() != null && spec.tls().secrets() != null) || spec.userSecret() != null;
+        return !NONE.isFor(spec);
+    }
+
+    /** Tells whether these are the Secrets that a spec names. After an edit, they are still those from before it. */
+    public boolean isFor(ClusterSpec spec) {
+        return names.equals(Names.of(spec));
+    }
+
+    /** The same content, after a read that has failed. */
+    public NamedSecrets afterFailedRead() {
+        return new NamedSecrets(authorities, credentials, problems, expiry, passwords, names, failedReads + 1);
     }
 
     /**
@@ -46,7 +79,9 @@ public record NamedSecrets(String authorities, Credentials credentials, List<Str
             Observed<ClusterSpec, ?> seen,
             TlsSpec.@Nullable Secrets used,
             Function<String, Optional<V1Secret>> secrets) {
-        return new Reader(secrets, seen.now(), Addresses.host(seen.meta(), "*")).read(seen.spec(), used);
+        var read = new HashMap<String, Optional<V1Secret>>(); // a spec may name a Secret several times
+        return new Reader(name -> read.computeIfAbsent(name, secrets), seen.now(), Addresses.host(seen.meta(), "*"))
+                .read(seen.spec(), used);
     }
 
     private static final class Reader {
@@ -75,8 +110,11 @@ public record NamedSecrets(String authorities, Credentials credentials, List<Str
                 String clients = IssuedSecret.text(server, named.serverFiles().authorities());
                 String peers = IssuedSecret.text(peer, named.peerFiles().authorities());
                 servers = IssuedSecret.text(own, named.clientFiles().authorities());
-                checkHosts(named.server(), check(named.server(), server, named.serverFiles(), servers));
-                checkHosts(named.peers(), check(named.peers(), peer, named.peerFiles(), peers));
+                checkHosts(
+                        named.server(),
+                        named.serverFiles(),
+                        check(named.server(), server, named.serverFiles(), servers));
+                checkHosts(named.peers(), named.peerFiles(), check(named.peers(), peer, named.peerFiles(), peers));
                 client = check(named.client(), own, named.clientFiles(), clients);
                 trust = clients + peers;
             }
@@ -99,7 +137,10 @@ public record NamedSecrets(String authorities, Credentials credentials, List<Str
                     trust,
                     new Credentials(servers, client.chain(), client.key(), user, password),
                     problems.stream().distinct().toList(),
-                    expiry);
+                    expiry,
+                    Passwords.read(spec, secrets),
+                    Names.of(spec),
+                    0);
         }
 
         private Map<String, byte[]> data(String name) {
@@ -107,7 +148,11 @@ public record NamedSecrets(String authorities, Credentials credentials, List<Str
             if (found.isEmpty()) {
                 problems.add("the Secret " + name + " does not exist");
             }
-            return found.map(V1Secret::getData).orElse(Map.of());
+            var data = found.map(V1Secret::getData).orElse(Map.of());
+            if (found.isPresent() && data.isEmpty()) {
+                problems.add("the Secret " + name + " is empty");
+            }
+            return data;
         }
 
         /**
@@ -130,9 +175,10 @@ public record NamedSecrets(String authorities, Credentials credentials, List<Str
         }
 
         /** The names of members are drawn, so only an asterisk fits all of them. */
-        private void checkHosts(String name, Certificate certificate) {
+        private void checkHosts(String name, Files files, Certificate certificate) {
             if (certificate.expiry().isPresent() && certificate.names().stream().noneMatch(hosts::equalsIgnoreCase)) {
-                problems.add("the Secret " + name + " cannot be used: its certificate is not valid for " + hosts);
+                problems.add("the Secret " + name + " cannot be used: its certificate is not valid for " + hosts + " ("
+                        + files.certificate() + ")");
             }
         }
     }

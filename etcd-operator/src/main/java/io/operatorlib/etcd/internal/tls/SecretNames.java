@@ -15,4 +15,9 @@ public final class SecretNames {
     public static String client(String cluster) {
         return cluster + "-client";
     }
+
+    /** The password of the {@link OperatorUser}. */
+    public static String operatorUser(Meta cluster) {
+        return cluster.name() + "-operator-user";
+    }
 }

@@ -44,6 +44,7 @@ final class BackupFixture {
     final List<BackupJob> jobs = new ArrayList<>();
     final List<BackupPod> pods = new ArrayList<>();
     final List<ClusterCopy> clusters = new ArrayList<>();
+    final List<MemberEncryption> members = new ArrayList<>();
     final List<V1CronJob> cronJobs = new ArrayList<>();
     String image = IMAGE;
     Outcome lastOutcome = new Outcome.None();
@@ -78,6 +79,8 @@ final class BackupFixture {
                 .owned(V1ConfigMap.class, List.of())
                 .watched(BackupJob.class, jobs)
                 .watched(BackupPod.class, pods)
+                .watched(MemberEncryption.class, members)
+                .watched(SnapshotRequest.class, List.of())
                 .watched(ClusterCopy.class, clusters)
                 .lastOutcome(lastOutcome)
                 .now(MADE.plusSeconds(60))

@@ -60,6 +60,7 @@ public final class ClusterFixture {
     final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
     final Map<String, String> releases = new TreeMap<>();
     long generation = 1;
+    Instant now = NOW;
     List<String> alarms = List.of();
     ExternalState<Membership> fact = ExternalState.unknown("no member serves");
     ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
@@ -185,7 +186,7 @@ public final class ClusterFixture {
                 .externalState(NamedSecrets.class, named)
                 .externalState(Survivors.class, ExternalState.known(survivors))
                 .lastOutcome(lastOutcome)
-                .now(NOW)
+                .now(now)
                 .nonce(42)
                 .build();
     }

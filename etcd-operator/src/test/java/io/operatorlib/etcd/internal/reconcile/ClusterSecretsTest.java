@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -9,6 +10,7 @@ import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
 import io.operatorlib.etcd.internal.membership.MemberSecrets;
+import io.operatorlib.etcd.internal.tls.ClusterTls;
 import io.operatorlib.tls.Certificate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -169,5 +171,86 @@ final class ClusterSecretsTest {
 
     private static String certificate(ClusterFixture cluster) {
         return MemberInventory.of(cluster.seen()).credentials().certificate();
+    }
+
+    private static void failToRead(ClusterFixture cluster) {
+        cluster.named = ExternalState.known(MemberSecrets.read(cluster.seen(), name -> {
+            throw new IllegalStateException("the API server is overloaded");
+        }));
+    }
+
+    @Test
+    void aFailedReadKeepsTheCredentialsAndIsRepeatedSoonAndReportedIfItLasts() {
+        good("members", "operator");
+        var cluster = read(new ClusterFixture(TLS).formed().known());
+        for (int failures = 0; failures < 10; failures++) {
+            failToRead(cluster);
+            assertThat(certificate(cluster)).isEqualTo(LEAF.chain());
+            assertThat(cluster.reason("SecretsValid")).isEqualTo("True Valid");
+            assertThat(MemberSecrets.interval(cluster.seen())).hasSeconds(1);
+        }
+        assertThatThrownBy(() -> failToRead(cluster)).hasMessageContaining("overloaded");
+        assertThat(MemberSecrets.interval(read(cluster).seen())).hasSeconds(15);
+    }
+
+    @Test
+    void etcdIsNotAskedWithoutCredentialsAfterTheFirstReadHasFailed() {
+        var cluster = new ClusterFixture(TLS).formed();
+        cluster.named = ExternalState.pending("not read yet");
+        failToRead(cluster);
+        assertThat(ClusterTls.isPending(cluster.seen())).isTrue();
+    }
+
+    @Test
+    void noMemberChangesToASecretThatHasNotBeenRead() {
+        good("members", "operator");
+        var cluster = read(new ClusterFixture(TLS).formed().known()).edited(TLS.replace("'members'", "'mistyped'"));
+        assertThat(cluster.reason("SecretsValid")).isEqualTo("Unknown NotRead");
+        assertThat(cluster.message("Progressing")).doesNotContain("changing");
+    }
+
+    @Test
+    void changesOfTheEncryptionAreDescribedInWords() {
+        var plain = MemberTemplate.of(new ClusterFixture(PLAIN).seen());
+        var spec = new ClusterFixture(TLS).seen().spec();
+        var encrypted = MemberTemplate.of(spec, Optional.of("0a1b"));
+        assertThat(plain.differences(encrypted))
+                .containsExactly(
+                        "spec.tls (from plain text to required TLS with certificates from the Secret members)");
+        assertThat(encrypted.differences(MemberTemplate.of(spec, Optional.of("2c3d"))))
+                .containsExactly("spec.tls (the certificate authorities to trust have changed)");
+    }
+
+    private void isNamedAndChangesNoMember(Certificate certificate, String authority, String... words) {
+        good("operator");
+        secret("members", certificate.chain(), certificate.key(), authority);
+        var trust = ClusterTls.identify(AUTHORITY.chain() + AUTHORITY.chain());
+        var cluster = read(new ClusterFixture(TLS, trust).formed().known());
+        assertThat(cluster.message("SecretsValid"))
+                .contains("the Secret members")
+                .contains(words);
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(cluster.edited(TLS.replace("3.6.16", "3.7.3")).reason("SpecAccepted"))
+                .isEqualTo("False EditRefused");
+    }
+
+    @Test
+    void eachKindOfBrokenSecretIsNamedWithItsKeyAndChangesNoMember() {
+        String ca = AUTHORITY.chain();
+        var expired = AUTHORITY.issue("db", LEAF.names(), ClusterFixture.NOW.minus(YEAR), Duration.ofDays(1));
+        var unnamed = AUTHORITY.issue("db", List.of("db-client"), ClusterFixture.NOW, YEAR);
+        isNamedAndChangesNoMember(new Certificate(LEAF.chain(), AUTHORITY.key()), ca, "does not belong", "tls.key");
+        isNamedAndChangesNoMember(LEAF, "", "authority is missing", "ca.crt");
+        isNamedAndChangesNoMember(expired, ca, "expired at", "tls.crt");
+        isNamedAndChangesNoMember(unnamed, ca, "not valid for *.db.ns.svc", "tls.crt");
+        isNamedAndChangesNoMember(new Certificate(LEAF.chain().substring(0, 200), ""), ca, "not in PEM", "tls.crt");
+    }
+
+    @Test
+    void aSecretWithoutDataIsNamed() {
+        good("operator");
+        secrets.put("members", new V1Secret());
+        assertThat(read(new ClusterFixture(TLS)).message("SecretsValid")).isEqualTo("the Secret members is empty");
     }
 }

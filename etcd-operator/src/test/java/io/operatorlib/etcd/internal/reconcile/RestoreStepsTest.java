@@ -97,4 +97,17 @@ final class RestoreStepsTest {
                         + " namespace: ns}, spec: {cluster: db, member: db-c}}");
         assertThat(BootstrapRecord.find(cluster.seen())).isPresent();
     }
+
+    @Test
+    void aMemberIsAskedForItsDataWithTheUserOfTheCluster() {
+        cluster.edited(SPEC.replace("'size':3", "'size':3,'userSecret':'etcd-root'"));
+        request("{'cluster':'db','member':'db-a'}");
+        patched(steps().get(0));
+        var pod = (V1Pod) ((Step.Create) steps().get(1)).object();
+        assertThat(pod.getSpec().getInitContainers().get(0).getEnv())
+                .filteredOn(variable -> variable.getValueFrom() != null)
+                .map(variable -> variable.getName() + " "
+                        + variable.getValueFrom().getSecretKeyRef().getName())
+                .containsExactly("ETCDCTL_USER etcd-root", "ETCDCTL_PASSWORD etcd-root");
+    }
 }

@@ -62,6 +62,12 @@ final class UpgradePathTest {
                 .isEqualTo(new UpgradePath.PrepareDowngrade(6));
     }
 
+    @Test
+    void aMemberThatWasSetBackTooLateRejoinsBeforeTheDowngrade() {
+        assertThat(UpgradePath.next(7, List.of(release("3.6.16"), release("3.7.3")), release("3.6.16"), List.of()))
+                .isEqualTo(new UpgradePath.Through(List.of(release("3.7.3"))));
+    }
+
     /** In every situation, the next release can join the cluster, and the last one is the declared one. */
     @Test
     void noStepSkipsAMinorVersion() {

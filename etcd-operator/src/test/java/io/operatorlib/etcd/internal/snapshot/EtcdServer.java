@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A process of real etcd, with a single member, on a loopback address of its own. */
-final class EtcdServer implements AutoCloseable {
+public final class EtcdServer implements AutoCloseable {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     private final Process process;
@@ -48,11 +48,11 @@ final class EtcdServer implements AutoCloseable {
     }
 
     /** An address that no other test uses, also if two builds run on one machine. */
-    static String nextHost() {
+    public static String nextHost() {
         return "127." + (190 + ProcessHandle.current().pid() % 60) + ".1." + NUMBERS.incrementAndGet();
     }
 
-    static EtcdServer start(Path program, Path folder, String host, String... options) throws IOException {
+    public static EtcdServer start(Path program, Path folder, String host, String... options) throws IOException {
         var command = new ArrayList<>(List.of(
                 program.resolve("etcd").toString(),
                 "--data-dir=" + folder.resolve(host),
@@ -75,7 +75,7 @@ final class EtcdServer implements AutoCloseable {
         return server;
     }
 
-    String url() {
+    public String url() {
         return "http://" + address + ":2379";
     }
 

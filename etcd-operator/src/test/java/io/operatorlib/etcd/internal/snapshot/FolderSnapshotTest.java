@@ -8,6 +8,7 @@ import io.operatorlib.etcd.EtcdBinaries;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
 import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -145,6 +146,35 @@ final class FolderSnapshotTest {
         assertThat(fetch(saved.text("url")).reason()).isEqualTo("SnapshotMissing");
         assertThat(before).hasContent("what was there before");
         assertThat(folder.resolve("fetched.db.part")).doesNotExist();
+    }
+
+    @Test
+    void addsTheMissingHashOnlyToTheDatabaseOfAMember() throws IOException {
+        byte[] snapshot = Files.readAllBytes(file(save()));
+        var database = Files.createDirectories(folder.resolve("member/snap")).resolve("db");
+        Files.write(database, Arrays.copyOf(snapshot, snapshot.length - 32));
+        assertThat(fetch("file://" + database, "--without-manifest").exitCode()).isZero();
+        assertThat(folder.resolve("fetched.db")).hasBinaryContent(snapshot);
+
+        var elsewhere = Files.copy(database, folder.resolve("db"));
+        assertThat(fetch("file://" + elsewhere, "--without-manifest").reason()).isEqualTo("Damaged");
+        Files.write(database, Arrays.copyOf(snapshot, 8192));
+        assertThat(fetch("file://" + database, "--without-manifest").reason()).isEqualTo("NotASnapshot");
+        Files.writeString(database, "some text");
+        assertThat(fetch("file://" + database, "--without-manifest").reason()).isEqualTo("NotASnapshot");
+    }
+
+    @Test
+    void readsTheRevisionOfAMembersDatabaseFromItsNewerMetaPage() throws IOException {
+        var saved = save();
+        byte[] snapshot = Files.readAllBytes(file(saved));
+        var bytes = ByteBuffer.wrap(Arrays.copyOf(snapshot, snapshot.length - 32));
+        bytes.putLong(32, 0).putLong(64, 0); // the root and the transaction of the first page
+        var database = Files.createDirectories(folder.resolve("member/snap")).resolve("db");
+        Files.write(database, bytes.array());
+        assertThat(fetch("file://" + database, "--without-manifest").text("revision"))
+                .isNotEmpty()
+                .isEqualTo(saved.text("revision"));
     }
 
     @Test

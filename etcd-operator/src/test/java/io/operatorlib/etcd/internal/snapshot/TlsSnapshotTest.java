@@ -107,4 +107,26 @@ final class TlsSnapshotTest {
         assertThat(unreadable.reason()).isEqualTo("EtcdCredentials");
         assertThat(unreadable.text("message")).contains("/nowhere");
     }
+
+    /** As the Job of a cluster that changes to TLS or to authentication, also with a Secret that is missing or broken. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ec.key", "missing.key", "names"})
+    void usesTheSchemeThatTheMemberAcceptsAndNoUserBeforeItNeedsOne(String key) {
+        var saved = Run.snapshot(
+                Map.of(
+                        "ETCDCTL_CACERT",
+                        work.resolve("ca.crt").toString(),
+                        "ETCDCTL_CERT",
+                        work.resolve("ec.crt").toString(),
+                        "ETCDCTL_KEY",
+                        work.resolve(key).toString(),
+                        "ETCDCTL_USER",
+                        "root:later"),
+                "save",
+                "--cluster=shop/db",
+                "--endpoints=" + String.join(",", etcd.url().replace("http:", "https:"), etcd.url(), etcd.url()),
+                "--target=file://" + work);
+        assertThat(saved.exitCode()).as(saved.result().toString()).isZero();
+        assertThat(saved.text("verification")).endsWith("1 living member");
+    }
 }

@@ -30,6 +30,7 @@ public final class ModelSnapshots {
     private final List<Snapshot> stored = new ArrayList<>();
     private final IdentityHashMap<DataDir, Snapshot> fetched = new IdentityHashMap<>();
     private boolean available = true;
+    private boolean verifies = true;
 
     public ModelSnapshots(EtcdModel model, Scheduler scheduler) {
         this.model = model;
@@ -44,6 +45,11 @@ public final class ModelSnapshots {
     /** Makes the store answer, or refuse each request. */
     public void available(boolean whether) {
         available = whether;
+    }
+
+    /** Makes the comparison of snapshots with their cluster succeed or fail. */
+    public void verifies(boolean whether) {
+        verifies = whether;
     }
 
     /** Starts one of the programs. */
@@ -103,9 +109,10 @@ public final class ModelSnapshots {
             if (!available) {
                 return fail("StoreUnavailable", "the store refuses");
             }
-            var clusters = model.clusters();
-            if (clusters.isEmpty()
-                    || model.leader(clusters.get(clusters.size() - 1)).isEmpty()) {
+            var clusters = model.clusters().stream()
+                    .filter(id -> model.leader(id).isPresent())
+                    .toList();
+            if (clusters.isEmpty()) {
                 return fail("EtcdUnreachable", "etcd has no leader");
             }
             var state = model.agreed(clusters.get(clusters.size() - 1));
@@ -118,7 +125,7 @@ public final class ModelSnapshots {
             result.addProperty("key", snapshot.key());
             result.addProperty("revision", snapshot.keys().size());
             result.addProperty("takenAt", scheduler.now().toString());
-            result.addProperty("verified", true);
+            result.addProperty("verified", verifies);
             message = result.toString();
             return 0;
         }

@@ -222,7 +222,7 @@ final class HttpConnection {
             case 101 -> "Switching Protocols";
             case 200 -> "OK";
             case 201 -> "Created";
-            case 202 -> "AcceptHeader";
+            case 202 -> "Accepted";
             case 400 -> "Bad Request";
             case 401 -> "Unauthorized";
             case 403 -> "Forbidden";

@@ -2,6 +2,7 @@ package io.operatorlib.testing.apiserver.http;
 
 import io.operatorlib.internal.tls.Credential;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /** Generates kubeconfig files. */
 final class Kubeconfig {
@@ -22,7 +27,29 @@ final class Kubeconfig {
                 caPem,
                 user,
                 "    client-certificate-data: %s\n    client-key-data: %s\n"
-                        .formatted(base64(credential.certificatePem()), base64(credential.keyPem())));
+                        .formatted(base64(credential.certificatePem()), base64(sec1(credential))));
+    }
+
+    /**
+     * The elliptic-curve key in the format of RFC 5915, with its curve and its public half. The fabric8 client takes every
+     * key in PKCS #8 for an RSA key, and clients in Rust need the public half.
+     */
+    private static String sec1(Credential credential) {
+        var key = (java.security.interfaces.ECPrivateKey) credential.key();
+        var publicHalf = SubjectPublicKeyInfo.getInstance(
+                credential.certificate().getPublicKey().getEncoded());
+        var whole = new ECPrivateKey(
+                key.getParams().getOrder().bitLength(),
+                key.getS(),
+                publicHalf.getPublicKeyData(),
+                publicHalf.getAlgorithm().getParameters());
+        var text = new StringWriter();
+        try (var writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject("EC PRIVATE KEY", whole.getEncoded()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     /** For a client with a bearer token. */

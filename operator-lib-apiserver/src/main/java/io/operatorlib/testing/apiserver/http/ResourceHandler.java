@@ -164,7 +164,7 @@ final class ResourceHandler {
             while (true) {
                 ApiWatch.Next next = watch.next(unsent > 0 ? Duration.ZERO : LOOK_FOR_CLIENT);
                 if (next instanceof ApiWatch.Line line) {
-                    client.tell(form.event(line.json()));
+                    client.send(form.event(line.json()));
                     unsent++;
                 } else if (next instanceof ApiWatch.Ended) {
                     client.end();

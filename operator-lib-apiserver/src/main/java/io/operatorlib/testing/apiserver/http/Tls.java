@@ -20,7 +20,8 @@ final class Tls {
     static SSLContext context(CertificateAuthority authority, Credential serving) {
         try {
             char[] unused = new char[0];
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            // the store stays in memory, and PKCS12 would spend 20,000 rounds of hashing on the empty password
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
             store.setKeyEntry(
                     "serving", serving.key(), unused, new Certificate[] {serving.certificate(), authority.certificate()

@@ -8,6 +8,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
+import dev.cel.compiler.CelCompilerBuilder;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
@@ -42,7 +43,7 @@ final class CelRule {
 
     private static final CelLibrary LIBRARY = CelLibrary.create();
 
-    private static final CelRuntime RUNTIME = CelRuntimeFactory.legacyCelRuntimeBuilder()
+    static final CelRuntime RUNTIME = CelRuntimeFactory.legacyCelRuntimeBuilder()
             .setOptions(OPTIONS)
             .addLibraries(
                     LIBRARY,
@@ -83,6 +84,15 @@ final class CelRule {
 
     /** Creates a compiler for rules on values of a type. Rules with {@code optionalOldSelf} need a separate one. */
     static CelCompiler compiler(CelTypes types, CelType self, boolean optionalOldSelf) {
+        return language()
+                .setTypeProvider(types.provider())
+                .addVar("self", self)
+                .addVar("oldSelf", optionalOldSelf ? OptionalType.create(self) : self)
+                .build();
+    }
+
+    /** CEL with the libraries of Kubernetes, and no variables yet. */
+    static CelCompilerBuilder language() {
         return CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
@@ -91,11 +101,7 @@ final class CelRule {
                         CelExtensions.strings(),
                         CelExtensions.optional(),
                         CelExtensions.sets(OPTIONS),
-                        CelExtensions.comprehensions())
-                .setTypeProvider(types.provider())
-                .addVar("self", self)
-                .addVar("oldSelf", optionalOldSelf ? OptionalType.create(self) : self)
-                .build();
+                        CelExtensions.comprehensions());
     }
 
     static CelRule compile(Rule rule, CelCompiler compiler) throws UncompilableException {

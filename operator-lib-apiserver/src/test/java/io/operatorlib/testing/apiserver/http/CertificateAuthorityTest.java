@@ -3,6 +3,8 @@ package io.operatorlib.testing.apiserver.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.tls.Credential;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +14,8 @@ import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
 import org.junit.jupiter.api.Test;
 
 class CertificateAuthorityTest {
@@ -61,6 +65,20 @@ class CertificateAuthorityTest {
                                 client.certificate().getPublicKey().getEncoded())
                         .getPublicKeyData());
         assertThat(key.getKey()).isEqualTo(((java.security.interfaces.ECPrivateKey) client.key()).getS());
+    }
+
+    /** The fabric8 client reads the algorithm from the first line. */
+    @Test
+    void theKeyOfAKubeconfigNamesItsAlgorithmAndHasItsPublicHalf() throws Exception {
+        Credential client = authority.client("ann", List.of());
+        String data = Kubeconfig.of("https://localhost", "", "ann", client)
+                .replaceAll("(?s).*client-key-data: (\\S+).*", "$1");
+        String pem = new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII);
+        assertThat(pem).startsWith("-----BEGIN EC PRIVATE KEY-----");
+        try (var parser = new PEMParser(new StringReader(pem))) {
+            assertThat(((PEMKeyPair) parser.readObject()).getPublicKeyInfo().getEncoded())
+                    .isEqualTo(client.certificate().getPublicKey().getEncoded());
+        }
     }
 
     @Test

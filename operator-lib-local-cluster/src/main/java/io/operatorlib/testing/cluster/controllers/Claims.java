@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 final class Claims {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
-    /** Says, on a volume, who has made it. */
+    /** The annotation that names a volume's provisioner. */
     static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
 
     private final String provisioner;

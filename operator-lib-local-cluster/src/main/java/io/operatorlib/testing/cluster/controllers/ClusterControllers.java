@@ -25,7 +25,7 @@ public final class ClusterControllers {
     }
 
     /**
-     * What the controllers are told of their cluster.
+     * The settings of the controllers.
      *
      * @param kinds every kind that the API serves now
      * @param provisioner the name by which storage classes mean this cluster's folders
@@ -37,8 +37,8 @@ public final class ClusterControllers {
             Supplier<List<KindRef>> kinds, String provisioner, Path volumes, Consumer<Path> deleter, String caPem) {}
 
     /** Starts all of them; returns at once. */
-    public static ClusterControllers start(KubeApi door, Scheduler scheduler, Surroundings around) {
-        var namespaces = new Namespaces(new NamespaceEmptier(door, around.kinds()), around.caPem());
+    public static ClusterControllers start(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
+        var namespaces = new Namespaces(new NamespaceEmptier(kubeApi, around.kinds()), around.caPem());
         var operator = Operator.named("kube-controller-manager")
                 .controller(namespaces.controller())
                 .controller(ReplicaSets.controller())
@@ -52,8 +52,8 @@ public final class ClusterControllers {
                 .controller(ServiceEndpoints.controller())
                 .controller(DisruptionBudgets.controller());
         return new ClusterControllers(
-                operator.start(OperatorEnvironment.of(door, scheduler)),
-                new GarbageCollector(door, scheduler, around.kinds()),
+                operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
+                new GarbageCollector(kubeApi, scheduler, around.kinds()),
                 scheduler);
     }
 
@@ -61,29 +61,29 @@ public final class ClusterControllers {
      * Starts only what keeps data and what loses it: the binding and reclaiming of volumes, and garbage collection. For
      * simulations, in which each controller costs time.
      */
-    public static ClusterControllers ofStorage(KubeApi door, Scheduler scheduler, Surroundings around) {
+    public static ClusterControllers ofStorage(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
         var operator = Operator.named("kube-controller-manager")
                 .controller(new Claims(around.provisioner(), around.volumes()).controller())
                 .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller());
         return new ClusterControllers(
-                operator.start(OperatorEnvironment.of(door, scheduler)),
-                new GarbageCollector(door, scheduler, around.kinds()),
+                operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
+                new GarbageCollector(kubeApi, scheduler, around.kinds()),
                 scheduler);
     }
 
     /** Starts only what tells how many pods may be evicted. */
-    public static RunningOperator ofBudgets(KubeApi door, Scheduler scheduler) {
+    public static RunningOperator ofBudgets(KubeApi kubeApi, Scheduler scheduler) {
         return Operator.named("kube-controller-manager")
                 .controller(DisruptionBudgets.controller())
-                .start(OperatorEnvironment.of(door, scheduler));
+                .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
     /** Starts only what runs pods to their end. */
-    public static RunningOperator ofJobs(KubeApi door, Scheduler scheduler) {
+    public static RunningOperator ofJobs(KubeApi kubeApi, Scheduler scheduler) {
         return Operator.named("kube-controller-manager")
                 .controller(new Jobs().controller())
                 .controller(new CronJobs().controller())
-                .start(OperatorEnvironment.of(door, scheduler));
+                .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
     /** Stops all of them, in that time at the most. */

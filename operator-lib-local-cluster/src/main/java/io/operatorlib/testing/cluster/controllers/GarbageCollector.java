@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   an informer for each kind that is served, custom ones too ─▶ all objects by UID ─▶ one look at all of them after
- *   each change: who is gone, who waits, who is let go ─▶ delete, or patch of references and finalizers
+ *   each change: which owners are gone or being deleted ─▶ delete, or patch of references and finalizers
  * </pre>
  *
  * <h2>Guarantees</h2>
@@ -69,10 +69,13 @@ final class GarbageCollector {
     private final Map<String, OwnedObject> objects = new HashMap<>();
     private final Map<String, String> done = new HashMap<>();
 
+    /** Whether another look at the objects can find something to do. */
+    private boolean unsettled;
+
     private volatile boolean stopped;
 
-    GarbageCollector(KubeApi door, Scheduler scheduler, Supplier<List<KindRef>> kinds) {
-        this.client = new KubeClient(door);
+    GarbageCollector(KubeApi kubeApi, Scheduler scheduler, Supplier<List<KindRef>> kinds) {
+        this.client = new KubeClient(kubeApi);
         this.scheduler = scheduler;
         this.kinds = kinds;
         this.gate = scheduler.gate();
@@ -90,9 +93,11 @@ final class GarbageCollector {
                 followKinds();
                 for (Runnable note = mailbox.poll(); note != null; note = mailbox.poll()) {
                     note.run();
+                    unsettled = true;
                 }
-                if (informers.values().stream().allMatch(Informer::synced)) {
+                if (unsettled && informers.values().stream().allMatch(Informer::synced)) {
                     collect();
+                    unsettled = !done.isEmpty() || hasUnseenOwners();
                 }
                 if (!gate.await(ticket, TURN)) {
                     done.clear();
@@ -109,7 +114,7 @@ final class GarbageCollector {
         var served = new TreeMap<String, KindRef>();
         for (KindRef kind : kinds.get()) {
             byKind.put(kind.apiVersion() + "/" + kind.kind(), kind);
-            if (!kind.kind().equals("Event")) { // Events own nothing and are owned by nobody, and there are many
+            if (!kind.kind().equals("Event")) { // Events have no owners or dependents, and there are many
                 served.putIfAbsent(kind.group() + "/" + kind.plural(), kind);
             }
         }
@@ -117,6 +122,7 @@ final class GarbageCollector {
                 .filter(name -> !served.containsKey(name))
                 .toList()) {
             Objects.requireNonNull(informers.remove(gone)).stop();
+            unsettled = true;
             objects.values()
                     .removeIf(object -> gone.equals(
                             object.kind().group() + "/" + object.kind().plural()));
@@ -145,6 +151,13 @@ final class GarbageCollector {
             objects.remove(uid);
             done.remove(uid);
         }
+    }
+
+    /** No event may tell when such an owner is deleted. */
+    private boolean hasUnseenOwners() {
+        return objects.values().stream()
+                .flatMap(object -> object.owners().stream())
+                .anyMatch(owner -> !objects.containsKey(owner.uid()));
     }
 
     private void collect() {
@@ -222,6 +235,7 @@ final class GarbageCollector {
         // an owner that waits is to see its dependents' dependents go, too
         var options = DeleteOptions.DEFAULT
                 .uid(object.uid())
+                .resourceVersion(object.resourceVersion()) // a later version may have been orphaned
                 .propagation(blocks ? DeleteOptions.Propagation.FOREGROUND : DeleteOptions.Propagation.BACKGROUND);
         client.delete(object.kind(), object.key(), options);
         LOG.debug("collected kind={} key={}", object.kind(), object.key());
@@ -239,7 +253,7 @@ final class GarbageCollector {
         }
         KindRef kind = byKind.get(owner.apiVersion() + "/" + owner.kind());
         if (kind == null) {
-            return true; // of a kind that nobody serves now: it may come back with its objects
+            return true; // its kind is not served now, and may come back with its objects
         }
         var key = new ResourceKey(kind.namespaced() ? object.key().namespace() : "", owner.name());
         Optional<JsonObject> live = client.find(kind, key);

@@ -23,8 +23,8 @@ final class NamespaceEmptier {
     private final KubeClient client;
     private final Supplier<List<KindRef>> kinds;
 
-    NamespaceEmptier(KubeApi door, Supplier<List<KindRef>> kinds) {
-        this.client = new KubeClient(door);
+    NamespaceEmptier(KubeApi kubeApi, Supplier<List<KindRef>> kinds) {
+        this.client = new KubeClient(kubeApi);
         this.kinds = kinds;
     }
 

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Says of each PersistentVolume whether its claim is there, and reclaims it when the claim is gone: {@code Delete}
+ * Sets the phase of each PersistentVolume, and reclaims it when its claim is gone: {@code Delete}
  * deletes the volume with its folder, {@code Retain} keeps both. A volume whose claim is there stays.
  */
 final class PersistentVolumes {
@@ -72,7 +72,7 @@ final class PersistentVolumes {
         return reclaimed ? plan.run(new DeleteFolder(seen.spec().getHostPath().getPath())) : plan;
     }
 
-    /** Tells whether the volume goes with its claim, its folder included: one that was made for it, and told to. */
+    /** Whether the volume and its folder are deleted with the claim: it was provisioned here, with that policy. */
     private boolean reclaims(Observed<V1PersistentVolumeSpec, V1PersistentVolumeStatus> seen) {
         return "Delete".equals(seen.spec().getPersistentVolumeReclaimPolicy())
                 && provisioner.equals(seen.meta().annotations().get(Claims.PROVISIONED));

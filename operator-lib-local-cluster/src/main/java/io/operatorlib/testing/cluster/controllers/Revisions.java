@@ -26,7 +26,7 @@ final class Revisions {
     private final Codec codec = new Codec();
 
     /**
-     * What the revisions of a set say.
+     * The state of a set's revisions.
      *
      * @param current the revision that the pods had before the last change of the template
      * @param updated the revision of today's template

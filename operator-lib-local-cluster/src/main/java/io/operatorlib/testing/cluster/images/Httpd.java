@@ -21,7 +21,7 @@ public final class Httpd {
     private static final String USAGE = """
             usage: httpd -f [-v] [-p PORT] [-h FOLDER]
               -f         stays in the foreground; a container's program has to
-              -v         says what it serves
+              -v         logs each request
               -p PORT    to listen on; 80 by default
               -h FOLDER  to serve; the current one by default
             """;

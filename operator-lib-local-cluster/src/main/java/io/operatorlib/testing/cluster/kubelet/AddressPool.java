@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The addresses that pods get, one each, from their first sight to their end. An address that was given back is given
- * again as late as possible, so that nobody who still knows it talks to another pod.
+ * again as late as possible, so that a client with an old address does not reach another pod.
  */
 public final class AddressPool {
     private final Range range;

@@ -10,7 +10,7 @@ public final class ContainerException extends RuntimeException {
      * Makes one.
      *
      * @param reason one word in CamelCase, such as {@code CreateContainerError}
-     * @param message for people: what is missing, and what to do
+     * @param message what is missing, and what the user can do
      */
     public ContainerException(String reason, String message) {
         super(message);

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public interface ContainerRuntime {
     /**
-     * Says whom to tell of exits; before anything is started. A listener may be called by any thread, at any time, also
+     * Registers the listener for exits, before any start. A listener may be called by any thread, at any time, also
      * while one of the methods here runs, and returns at once.
      */
     void listen(ExitListener listener);
@@ -22,14 +22,22 @@ public interface ContainerRuntime {
     /** The image, where it is there: what a pull would end with. */
     Optional<Image> image(String name);
 
-    /** What images there are, for people. */
+    /**
+     * Whether containers of this image run no program. The kubelet does not probe them, and terminates those at once that
+     * are meant to run to completion.
+     */
+    default boolean simulates(String image) {
+        return false;
+    }
+
+    /** The available images, for messages. */
     String images();
 
     /** The containers that run now: none in a new runtime; those left behind by a kubelet that ended before its pods. */
     List<Running> running();
 
     /**
-     * Makes a pod's surroundings: its address, and the folders of its volumes, which keep their content if they are
+     * Creates a pod's sandbox: its address, and the folders of its volumes, which keep their content if they are
      * there already. Done before each start of a container, so that it changes nothing the second time but the content
      * of {@link Volume.Files}.
      *
@@ -38,9 +46,9 @@ public interface ContainerRuntime {
     void prepare(Sandbox sandbox);
 
     /**
-     * Starts a container of a prepared pod. Its end will be told to the listener exactly once, however it comes.
+     * Starts a container of a prepared pod. The listener receives its exit exactly once.
      *
-     * @throws ContainerException if it cannot be started; the listener is told nothing then
+     * @throws ContainerException if it cannot be started; the listener is not called then
      */
     void start(Container container);
 
@@ -52,7 +60,7 @@ public interface ContainerRuntime {
 
     /**
      * Probes a running container and waits for the result, for the given time at most. Never throws: whatever goes
-     * wrong is a failed probe that says so.
+     * wrong is a failed probe with that message.
      */
     ProbeResult probe(String containerId, ProbeAction action, Duration timeout);
 
@@ -64,7 +72,7 @@ public interface ContainerRuntime {
     /** Sets what names the pod's processes resolve by themselves; at any time after {@link #prepare}. */
     void hosts(String podUid, List<HostEntry> entries);
 
-    /** Removes a pod's surroundings, its emptyDir volumes and logs included. Its containers have ended. */
+    /** Removes a pod's sandbox, its emptyDir volumes and logs included. Its containers have ended. */
     void remove(String podUid);
 
     /** Receives the ends of containers. */
@@ -73,7 +81,7 @@ public interface ContainerRuntime {
     }
 
     /**
-     * What an image says of the containers made from it.
+     * An image's defaults for its containers.
      *
      * @param id the content's name, as a pod's status shows it
      * @param entrypoint what runs where the pod gives no command
@@ -105,7 +113,7 @@ public interface ContainerRuntime {
 
         public static final int LAST_BYTES = 2_048;
 
-        /** Without last words. */
+        /** An exit without a termination message. */
         public Exit(int code, Instant at) {
             this(code, at, "");
         }
@@ -115,6 +123,6 @@ public interface ContainerRuntime {
         }
     }
 
-    /** What a probe found; the message is for people. */
+    /** The result of a probe. The message appears in an Event. */
     record ProbeResult(boolean success, String message) {}
 }

@@ -45,6 +45,7 @@ final class ContainerSlot {
 
     private State state;
     private Optional<State.Ended> last = Optional.empty();
+    private boolean startedBefore;
     private int restarts;
     private Duration delay = Duration.ZERO;
     private long notBeforeNanos;
@@ -106,6 +107,16 @@ final class ContainerSlot {
         return init;
     }
 
+    /** Whether it is an init container that keeps running beside the pod's other containers. */
+    boolean sidecar() {
+        return init && Json.text(spec, "restartPolicy").equals("Always");
+    }
+
+    /** Whether the containers after this init container may start. A sidecar's restart does not take that back. */
+    boolean initialized() {
+        return sidecar() ? startedBefore || hasStarted() : succeeded();
+    }
+
     State state() {
         return state;
     }
@@ -133,7 +144,7 @@ final class ContainerSlot {
 
     /** Whether nothing but a probe comes due for it by itself. */
     boolean steady() {
-        return init ? succeeded() : running() && killAtNanos().isEmpty();
+        return (init && !sidecar()) ? succeeded() : running() && killAtNanos().isEmpty();
     }
 
     /** Which number the next run has. */
@@ -180,7 +191,7 @@ final class ContainerSlot {
     private void beginProbes(long nowNanos) {
         probes.clear();
         for (Probe.Type type : Probe.Type.values()) {
-            if (!init && spec.has(type.field())) {
+            if ((!init || sidecar()) && spec.has(type.field())) {
                 boolean holds = type == Probe.Type.LIVENESS;
                 probes.put(type, new Probe(Json.object(spec, type.field()), holds, nowNanos));
             }
@@ -189,6 +200,7 @@ final class ContainerSlot {
 
     void ended(Exit exit, String reason, long nowNanos) {
         if (state instanceof State.Running running) {
+            startedBefore |= hasStarted();
             long ran = nowNanos - running.startedNanos();
             if (ran >= settings.backoffReset().toNanos()) {
                 delay = Duration.ZERO;
@@ -202,7 +214,7 @@ final class ContainerSlot {
 
     /** Tells whether the container is never to be started again. */
     boolean finished(String restartPolicy) {
-        if (imageChanged || !(state instanceof State.Ended ended)) {
+        if (imageChanged || sidecar() || !(state instanceof State.Ended ended)) {
             return false;
         }
         return switch (restartPolicy) {
@@ -238,7 +250,7 @@ final class ContainerSlot {
     }
 
     boolean ready() {
-        if (init) {
+        if (init && !sidecar()) {
             return succeeded();
         }
         Probe readiness = probes.get(Probe.Type.READINESS);

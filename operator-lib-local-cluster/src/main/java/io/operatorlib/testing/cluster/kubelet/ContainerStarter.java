@@ -21,18 +21,19 @@ final class ContainerStarter {
         this.tokens = new TokenCache(node.api(), node.scheduler());
     }
 
-    /** Tells whether the pod's surroundings are there. */
+    /** Whether the pod's sandbox exists. */
     boolean prepared() {
         return prepared;
     }
 
     /**
-     * Makes or renews the pod's surroundings, and tells whether any of its volumes has content that can change.
+     * Creates or updates the pod's sandbox, and returns whether any of its volumes has content that can change.
      *
      * @throws ContainerException if something that the pod refers to is not there
      */
     boolean prepare(Pod pod) {
-        List<Volume> volumes = new Volumes(pod, fields(pod), node.api(), tokens).all();
+        List<Volume> volumes = new Volumes(pod, fields(pod), node.api(), tokens)
+                .all(pod.allContainers().allMatch(this::simulated));
         node.runtime().prepare(new Sandbox(pod.uid(), pod.namespace(), pod.name(), address, pod.hostname(), volumes));
         prepared = true;
         refreshHosts(pod);
@@ -53,10 +54,9 @@ final class ContainerStarter {
     /**
      * Starts a container of a prepared pod.
      *
-     * @return the container's ID
      * @throws ContainerException if it cannot be started
      */
-    String start(Pod pod, ContainerSlot slot, ContainerRuntime.Image image) {
+    void start(Pod pod, ContainerSlot slot, ContainerRuntime.Image image, long nowNanos) {
         JsonObject spec = slot.spec();
         Map<String, String> variables = new Environment(pod, fields(pod), node.api()).variables(spec);
         String id = pod.uid() + "." + slot.name() + "." + slot.nextAttempt();
@@ -73,7 +73,17 @@ final class ContainerStarter {
                         mounts(pod, spec, variables),
                         user(pod, spec),
                         Json.flag(spec, "securityContext", "readOnlyRootFilesystem")));
-        return id;
+        slot.started(id, node.scheduler().now(), nowNanos);
+        if (simulated(spec)) {
+            slot.probes().clear();
+            if (!slot.sidecar() && (slot.init() || pod.belongsToJob())) {
+                node.runtime().terminate(id);
+            }
+        }
+    }
+
+    private boolean simulated(JsonObject container) {
+        return node.runtime().simulates(Json.text(container, "image"));
     }
 
     private Fields fields(Pod pod) {

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a kubelet says of one container, as JSON; and what a later kubelet reads from it.
+ * The status of one container as JSON, and what a restarted kubelet reads from it.
  *
  * @param finished whether the container is not to be started again
  */
@@ -61,8 +61,8 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
         } else if (state instanceof State.Ended ended) {
             detail.addProperty("exitCode", ended.exit().code());
             detail.addProperty("reason", ended.reason());
-            boolean leftResult = ended.exit().success(); // a program that succeeded has no last words in its log
-            if ((leftResult || saysItsLastWords()) && !ended.exit().lastWords().isEmpty()) {
+            boolean leftResult = ended.exit().success(); // the log is a fallback after a failure only
+            if ((leftResult || fallsBackToLogs()) && !ended.exit().lastWords().isEmpty()) {
                 detail.addProperty("message", ended.exit().lastWords());
             }
             detail.addProperty("startedAt", PodStatus.time(ended.startedAt()));
@@ -73,7 +73,7 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
         return json;
     }
 
-    private boolean saysItsLastWords() {
+    private boolean fallsBackToLogs() {
         return Json.text(slot.spec(), "terminationMessagePolicy").equals("FallbackToLogsOnError");
     }
 

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Runs the pods of one node and reports how they are. Where told so it is the scheduler, too: it binds every pod that
+ * Runs the pods of one node and reports their status. It can be the scheduler, too: it then binds every pod that
  * no gate holds back to its own node.
  *
  * <h2>Flow</h2>
@@ -50,7 +50,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * of the node. Services have no addresses of their own, only {@link Names}.
  */
 public final class Kubelet {
-    /** So often the loop turns without a reason, so that nothing that was missed stays missed. */
+    /** The interval at which the loop checks all pods, in case it missed an event. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -82,7 +82,7 @@ public final class Kubelet {
 
     private volatile boolean stopped;
 
-    /** Something that the loop is told. */
+    /** A message to the loop. */
     private sealed interface Note {
         record PodChanged(Change change) implements Note {}
 
@@ -96,11 +96,11 @@ public final class Kubelet {
         record Evict(ResourceKey key, String message) implements Note {}
     }
 
-    public Kubelet(KubeApi door, Scheduler scheduler, ContainerRuntime runtime, KubeletSettings settings) {
+    public Kubelet(KubeApi kubeApi, Scheduler scheduler, ContainerRuntime runtime, KubeletSettings settings) {
         this.settings = settings;
         this.scheduler = scheduler;
         this.runtime = runtime;
-        this.api = new KubeletApi(door);
+        this.api = new KubeletApi(kubeApi);
         this.addresses = new AddressPool(settings.pool());
         this.gate = scheduler.gate();
         this.node = new Node(settings, api, runtime, scheduler, this::names, this::probe);
@@ -123,7 +123,7 @@ public final class Kubelet {
         podInformer.start();
         try {
             while (!stopped && !(podInformer.awaitSynced(LONGEST_WAIT) && serviceInformer.awaitSynced(LONGEST_WAIT))) {
-                // the informers say in the log what keeps them
+                // the informers log why they are not synced
             }
             drain();
             forgetStrangers();
@@ -150,7 +150,7 @@ public final class Kubelet {
         gate.open();
     }
 
-    /** Ends a pod of this node as a node does that is short of something: it stays, as Failed, and never runs again. */
+    /** Evicts a pod, as under node pressure: it stays, as Failed, and never runs again. */
     public void evict(ResourceKey key, String message) {
         post(new Note.Evict(key, message));
     }
@@ -298,10 +298,10 @@ public final class Kubelet {
                         api.patchStatus(pod, PodStatus.gated(scheduler.now())).isPresent());
             }
         } else if (!pod.terminal() && !pod.fits(settings.node())) {
-            boolean told = pod.condition("PodScheduled")
+            boolean reported = pod.condition("PodScheduled")
                     .filter(condition -> Json.text(condition, "reason").equals("Unschedulable"))
                     .isPresent();
-            if (!told) {
+            if (!reported) {
                 retryUnless(api.patchStatus(pod, PodStatus.unschedulable(scheduler.now()))
                         .isPresent());
             }
@@ -310,7 +310,7 @@ public final class Kubelet {
             if (done) {
                 bound.add(pod.uid());
                 eventsOf(pod.uid())
-                        .say(
+                        .emit(
                                 pod,
                                 false,
                                 "default-scheduler",

@@ -40,8 +40,8 @@ final class KubeletApi {
 
     private final KubeClient client;
 
-    KubeletApi(KubeApi door) {
-        this.client = new KubeClient(door);
+    KubeletApi(KubeApi kubeApi) {
+        this.client = new KubeClient(kubeApi);
     }
 
     private static KindRef core(String kind, String plural) {

@@ -14,7 +14,7 @@ final class KubeletEvents {
     private final KubeletApi api;
     private final Scheduler scheduler;
     private final KubeletSettings settings;
-    private final Map<String, Long> saidNanos = new HashMap<>();
+    private final Map<String, Long> emittedNanos = new HashMap<>();
 
     KubeletEvents(KubeletApi api, Scheduler scheduler, KubeletSettings settings) {
         this.api = api;
@@ -22,16 +22,16 @@ final class KubeletEvents {
         this.settings = settings;
     }
 
-    void say(Pod pod, boolean warning, String component, String reason, String message) {
+    void emit(Pod pod, boolean warning, String component, String reason, String message) {
         if (!settings.events()) {
             return;
         }
         long now = scheduler.nanoTime();
-        Long said = saidNanos.get(reason + message);
-        if (said != null && now - said < SILENCE.toNanos()) {
+        Long emitted = emittedNanos.get(reason + message);
+        if (emitted != null && now - emitted < SILENCE.toNanos()) {
             return;
         }
-        saidNanos.put(reason + message, now);
+        emittedNanos.put(reason + message, now);
         api.event(pod.namespace(), event(pod, warning, component, reason, message));
     }
 

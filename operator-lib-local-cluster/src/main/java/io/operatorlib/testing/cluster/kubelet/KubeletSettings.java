@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a {@link Kubelet} is told once.
+ * The settings of a {@link Kubelet}.
  *
  * @param node the name of the node whose pods it runs
  * @param nodeAddress the node's own address
  * @param pool where pods get their addresses from, for example {@code 127.128.0.0/16}
  * @param binds whether it binds pods that no scheduler has bound, to its own node
- * @param events whether it tells people with Events what it does
+ * @param events whether it emits Events
  * @param backoff the first delay of a container that ends again and again; doubled each time
  * @param maxBackoff the longest delay
  * @param backoffReset how long a container must have run to begin without delay again

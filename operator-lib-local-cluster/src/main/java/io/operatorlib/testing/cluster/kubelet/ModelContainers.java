@@ -60,7 +60,7 @@ public final class ModelContainers<F> implements ContainerRuntime {
      *
      * @param folders finds what a folder holds, by its path in the container
      * @param names resolves a name to an address; what it does not know it leaves as it is
-     * @param ended is told the exit code, once
+     * @param ended receives the exit code, once
      */
     public record Start<F>(
             Sandbox sandbox,

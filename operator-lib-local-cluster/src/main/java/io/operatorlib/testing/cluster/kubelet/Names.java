@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What the cluster's DNS would say, as lines of hosts files: a pure function of pods and Services.
+ * The cluster's DNS records, as lines of hosts files: a pure function of pods and Services.
  *
  * <p>A pod with a hostname under a headless Service that selects it has its own name there, from its first sight
  * where the Service publishes addresses that are not ready, else while the pod is ready. A headless Service's own name

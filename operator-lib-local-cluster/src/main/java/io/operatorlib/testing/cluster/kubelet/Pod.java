@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** A pod as it was read: a view of its JSON that is not changed. */
 record Pod(JsonObject json) {
 
-    /** Kubernetes' default where a pod says nothing. */
+    /** Kubernetes' default. */
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
     private static final String NODE_NAME = "kubernetes.io/hostname";
@@ -82,6 +82,11 @@ record Pod(JsonObject json) {
     String restartPolicy() {
         String policy = Json.text(json, "spec", "restartPolicy");
         return policy.isEmpty() ? "Always" : policy;
+    }
+
+    boolean belongsToJob() {
+        return Json.objects(json, "metadata", "ownerReferences").stream()
+                .anyMatch(owner -> Json.text(owner, "kind").equals("Job"));
     }
 
     List<JsonObject> containers() {

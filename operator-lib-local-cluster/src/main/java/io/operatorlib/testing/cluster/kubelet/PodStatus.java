@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a kubelet says of a pod, as JSON: a pure function of the containers' states. Times have whole seconds, as the
+ * The status of a pod, as JSON: a pure function of the containers' states. Times have whole seconds, as the
  * API has them, so that equal statuses are equal texts.
  *
  * @param address the pod's address; empty while it has none to tell
@@ -62,12 +62,12 @@ record PodStatus(
         return list;
     }
 
-    /** What is said of a pod that a gate holds back. */
+    /** The status of a pod with a scheduling gate. */
     static JsonObject gated(Instant now) {
         return unbound(now, "SchedulingGated", "Scheduling is blocked due to non-empty scheduling gates");
     }
 
-    /** What is said of a pod for which there is no node. */
+    /** The status of a pod that fits no node. */
     static JsonObject unschedulable(Instant now) {
         return unbound(
                 now, "Unschedulable", "0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector.");
@@ -97,7 +97,7 @@ record PodStatus(
     }
 
     private boolean initialized() {
-        return slots.stream().filter(ContainerSlot::init).allMatch(ContainerSlot::succeeded);
+        return slots.stream().filter(ContainerSlot::init).allMatch(ContainerSlot::initialized);
     }
 
     String phase() {
@@ -121,8 +121,8 @@ record PodStatus(
     }
 
     private JsonArray conditions(String phase) {
-        List<String> unready = mains().stream()
-                .filter(slot -> !slot.ready())
+        List<String> unready = slots.stream()
+                .filter(slot -> (!slot.init() || slot.sidecar()) && !slot.ready())
                 .map(ContainerSlot::name)
                 .toList();
         boolean over = phase.equals("Succeeded") || phase.equals("Failed");
@@ -137,7 +137,7 @@ record PodStatus(
                         .equals("True"))
                 .toList();
         List<String> uninitialized = slots.stream()
-                .filter(slot -> slot.init() && !slot.succeeded())
+                .filter(slot -> slot.init() && !slot.initialized())
                 .map(ContainerSlot::name)
                 .toList();
         var conditions = new JsonArray();
@@ -181,11 +181,12 @@ record PodStatus(
 
     private Optional<JsonArray> statuses(boolean init) {
         // nothing is started again in a pod that has been ended
-        String policy = ended.isPresent() || pod.deleting() ? "Never" : pod.restartPolicy();
+        boolean over = ended.isPresent() || pod.deleting();
+        String policy = over ? "Never" : pod.restartPolicy();
         var list = new JsonArray();
         slots.stream()
                 .filter(slot -> slot.init() == init)
-                .map(slot -> new ContainerStatus(slot, slot.finished(policy)).json())
+                .map(slot -> new ContainerStatus(slot, slot.sidecar() ? over : slot.finished(policy)).json())
                 .forEach(list::add);
         return list.isEmpty() ? Optional.empty() : Optional.of(list);
     }

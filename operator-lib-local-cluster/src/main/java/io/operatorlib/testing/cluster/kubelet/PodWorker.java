@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *      │                      │                               │            │
  *      └──────────────────────┴── deleted, evicted, gone ─────┴────────────┴──▶ ending: SIGTERM, grace, SIGKILL
  *                                                                                  │
- *                    removed ◀── surroundings away ◀── pod deleted finally ◀───────┘
+ *                    removed ◀── sandbox removed ◀──── pod deleted finally ◀───────┘
  * </pre>
  *
  * <h2>Guarantees</h2>
@@ -30,12 +30,12 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A pod that is being deleted is deleted finally only when all of its containers have ended.
  *   <li>A pod that is gone from the API leaves nothing running.
- *   <li>The surroundings of a pod that is over stay until it is deleted: its logs can be read.
+ *   <li>The sandbox of a finished pod stays until the pod is deleted: its logs can be read.
  * </ul>
  *
  * <h2>Limits</h2>
  *
- * <p>Used by the kubelet's loop only. No lifecycle hooks, no sidecars among the init containers: the latter are refused.
+ * <p>Used by the kubelet's loop only. No lifecycle hooks. Sidecars are stopped together with the other containers.
  */
 final class PodWorker {
     /** A pod that was deleted by force has no grace left to give; Kubernetes gives a second. */
@@ -142,7 +142,7 @@ final class PodWorker {
     void evict(String message) {
         touched = true;
         ended = Optional.of(new PodStatus.End("Failed", "Evicted", message));
-        events.say(pod, true, KUBELET, "Evicted", message);
+        events.emit(pod, true, KUBELET, "Evicted", message);
     }
 
     void exited(String containerId, Exit exit) {
@@ -166,7 +166,7 @@ final class PodWorker {
             if (!result.success() && slot.killAtNanos().isEmpty()) {
                 String word = type.word().substring(0, 1).toUpperCase(Locale.ROOT)
                         + type.word().substring(1);
-                events.say(pod, true, KUBELET, "Unhealthy", word + " probe failed: " + result.message());
+                events.emit(pod, true, KUBELET, "Unhealthy", word + " probe failed: " + result.message());
                 if (type != Probe.Type.READINESS && probe.failed()) {
                     stop(slot, pod.grace(), "failed " + type.word() + " probe, will be restarted");
                 }
@@ -218,7 +218,7 @@ final class PodWorker {
         }
     }
 
-    /** Tells whether everything runs and has been said: most of the time only probes come due. */
+    /** Whether all containers run and the status is written: most of the time only probes are due. */
     private boolean onlyProbesAreDue(long now) {
         boolean ends = gone || pod.deleting() || ended.isPresent() || pod.terminal();
         boolean begun = settledNanos - now <= 0 && refreshNanos - now > 0;
@@ -232,9 +232,11 @@ final class PodWorker {
             return;
         }
         for (ContainerSlot slot : slots) {
-            if (slot.init() && !slot.succeeded()) {
+            if (slot.sidecar() || (slot.init() && !slot.succeeded())) {
                 advance(slot, now);
-                return;
+                if (!slot.initialized()) {
+                    return;
+                }
             }
         }
         slots.stream().filter(slot -> !slot.init()).forEach(slot -> advance(slot, now));
@@ -254,7 +256,7 @@ final class PodWorker {
             } else {
                 wake(slot.notBeforeNanos());
                 if (slot.state() instanceof State.Ended) {
-                    events.say(pod, true, KUBELET, "BackOff", "Back-off restarting failed container " + slot.name());
+                    events.emit(pod, true, KUBELET, "BackOff", "Back-off restarting failed container " + slot.name());
                 }
             }
         }
@@ -268,25 +270,19 @@ final class PodWorker {
             return;
         }
         try {
-            if (slot.init() && Json.text(slot.spec(), "restartPolicy").equals("Always")) {
-                throw new ContainerException(
-                        "CreateContainerConfigError",
-                        "init container " + slot.name() + " has restartPolicy Always: no sidecars here");
-            }
             boolean changeable = starter.prepare(pod);
             refreshNanos = changeable ? now + REFRESH.toNanos() : Long.MAX_VALUE;
-            events.say(
+            events.emit(
                     pod, false, KUBELET, "Pulled", "Container image \"" + imageName + "\" already present on machine");
-            String id = starter.start(pod, slot, image.get());
-            slot.started(id, node.scheduler().now(), now);
-            events.say(pod, false, KUBELET, "Created", "Created container: " + slot.name());
-            events.say(pod, false, KUBELET, "Started", "Started container " + slot.name());
+            starter.start(pod, slot, image.get(), now);
+            events.emit(pod, false, KUBELET, "Created", "Created container: " + slot.name());
+            events.emit(pod, false, KUBELET, "Started", "Started container " + slot.name());
             probe(slot, now);
         } catch (ContainerException e) {
             boolean mount = e.reason().equals("FailedMount");
             slot.waiting(
                     mount ? "ContainerCreating" : e.reason(), String.valueOf(e.getMessage()), now + RETRY.toNanos());
-            events.say(pod, true, KUBELET, mount ? e.reason() : "Failed", String.valueOf(e.getMessage()));
+            events.emit(pod, true, KUBELET, mount ? e.reason() : "Failed", String.valueOf(e.getMessage()));
             wake(slot.notBeforeNanos());
         }
     }
@@ -297,7 +293,7 @@ final class PodWorker {
         boolean again = slot.state() instanceof State.Waiting waiting
                 && (waiting.reason().equals("ErrImagePull") || waiting.reason().equals("ImagePullBackOff"));
         slot.waiting(again ? "ImagePullBackOff" : "ErrImagePull", message, now + RETRY.toNanos());
-        events.say(pod, true, KUBELET, "Failed", message);
+        events.emit(pod, true, KUBELET, "Failed", message);
         wake(slot.notBeforeNanos());
     }
 
@@ -316,7 +312,7 @@ final class PodWorker {
                 } catch (ContainerException e) {
                     probe.ended(false);
                     touched = true;
-                    events.say(pod, true, KUBELET, e.reason(), String.valueOf(e.getMessage()));
+                    events.emit(pod, true, KUBELET, e.reason(), String.valueOf(e.getMessage()));
                 }
             }
             if (counts && !probe.inFlight()) {
@@ -330,7 +326,7 @@ final class PodWorker {
         try {
             starter.prepare(pod);
         } catch (ContainerException e) {
-            events.say(pod, true, KUBELET, e.reason(), String.valueOf(e.getMessage()));
+            events.emit(pod, true, KUBELET, e.reason(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -348,7 +344,7 @@ final class PodWorker {
             long now = node.scheduler().nanoTime();
             if (slot.stopBy(now + grace.toNanos())) {
                 if (!gone) {
-                    events.say(pod, false, KUBELET, "Killing", "Stopping container " + slot.name() + ": " + why);
+                    events.emit(pod, false, KUBELET, "Killing", "Stopping container " + slot.name() + ": " + why);
                 }
                 node.runtime().terminate(running.id());
             }

@@ -2,9 +2,9 @@ package io.operatorlib.testing.cluster.kubelet;
 
 import io.operatorlib.ResourceKey;
 
-/** By which addresses a pod's processes reach others: their own, or that of something in between. */
+/** The addresses at which a pod reaches others: their own, or those of a proxy. */
 public interface Routes {
-    /** Nothing is in between. */
+    /** No proxy. */
     Routes DIRECT = new Routes() {
         @Override
         public String toPod(ResourceKey from, ResourceKey to, String address) {
@@ -30,6 +30,6 @@ public interface Routes {
     /** Where a pod finds the API server. */
     KubeletSettings.ApiAccess toApi(ResourceKey from, KubeletSettings.ApiAccess direct);
 
-    /** That pod is no more; another one of its name is another pod. */
+    /** Forgets a deleted pod. A new pod with its name gets new routes. */
     void gone(ResourceKey pod);
 }

@@ -3,7 +3,7 @@ package io.operatorlib.testing.cluster.kubelet;
 import java.util.List;
 
 /**
- * A pod's surroundings, shared by its containers.
+ * What the containers of a pod share: its address, host name and volumes.
  *
  * @param uid the pod's UID: what the runtime knows the pod by
  * @param address the pod's own IP address

@@ -20,7 +20,7 @@ final class StatusWriter {
         this.api = api;
     }
 
-    /** Takes in what the watch says. */
+    /** Records the pod from a watch event. */
     void seen(Pod pod) {
         if (awaited.isEmpty() || reached(pod.resourceVersion())) {
             awaited = "";

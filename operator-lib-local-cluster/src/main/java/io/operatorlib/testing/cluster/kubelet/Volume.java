@@ -15,7 +15,7 @@ public sealed interface Volume {
      * A folder that outlives the pod.
      *
      * @param path where it is: a PersistentVolume's own folder, made where it is not there
-     * @param bytes how large the PersistentVolume says that it is
+     * @param bytes the capacity of the PersistentVolume
      */
     record Folder(String name, String path, long bytes) implements Volume {}
 

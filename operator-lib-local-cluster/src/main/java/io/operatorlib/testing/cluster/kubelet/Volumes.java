@@ -22,12 +22,13 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
     /**
      * Resolves the volumes.
      *
+     * @param unread whether no program reads them, so that an empty folder can stand for any unsupported type
      * @throws ContainerException if one refers to what is not there, or is of a type that is not supported
      */
-    List<Volume> all() {
+    List<Volume> all(boolean unread) {
         var volumes = new ArrayList<Volume>();
         for (JsonObject volume : Json.objects(pod.json(), "spec", "volumes")) {
-            Volume prepared = volume(Json.text(volume, "name"), volume);
+            Volume prepared = volume(Json.text(volume, "name"), volume, unread);
             volumes.add(prepared instanceof Volume.Files files && hasGroup() ? ofGroup(files) : prepared);
         }
         if (mountsAccount()) {
@@ -44,7 +45,7 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
         return Json.at(pod.json(), "spec", "securityContext", "fsGroup") != null;
     }
 
-    /** All processes of a pod are in its fsGroup: what the group may do with the files, everybody in the pod may. */
+    /** All processes of a pod are in its fsGroup, so they all get the group's permissions. */
     private static Volume ofGroup(Volume.Files volume) {
         var files = new TreeMap<String, Volume.FileContent>();
         volume.files().forEach((path, file) -> {
@@ -68,7 +69,7 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
                 .orElse(true);
     }
 
-    private Volume volume(String name, JsonObject volume) {
+    private Volume volume(String name, JsonObject volume, boolean unread) {
         if (volume.has("emptyDir")) {
             return new Volume.EmptyDir(name);
         }
@@ -91,6 +92,9 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
                 return new Volume.Files(name, files);
             }
         }
+        if (unread) {
+            return new Volume.EmptyDir(name);
+        }
         throw new ContainerException(
                 "FailedMount",
                 "volume " + name + " is of a type that the local cluster does not have; it has emptyDir,"
@@ -106,9 +110,7 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
             case "configMap" -> add(files, KubeletApi.CONFIG_MAPS, Json.text(source, "name"), source, mode);
             case "downwardAPI" ->
                 Json.objects(source, "items")
-                        .forEach(item -> files.put(
-                                Json.text(item, "path"),
-                                file(fields.field(Json.text(item, "fieldRef", "fieldPath")), mode)));
+                        .forEach(item -> files.put(Json.text(item, "path"), file(downward(item), mode)));
             case "serviceAccountToken" -> {
                 long seconds = Json.number(TokenCache.LIFETIME.toSeconds(), source, "expirationSeconds");
                 files.put(
@@ -140,6 +142,15 @@ record Volumes(Pod pod, Fields fields, KubeletApi api, TokenCache tokens) {
                         "FailedMount", kind.plural() + " \"" + name + "\" has no key " + Json.text(item, "key"));
             }
         }
+    }
+
+    private String downward(JsonObject item) {
+        JsonObject resource = Json.object(item, "resourceFieldRef");
+        return pod.allContainers()
+                .filter(container -> Json.text(container, "name").equals(Json.text(resource, "containerName")))
+                .findFirst()
+                .map(container -> fields.resource(container, resource))
+                .orElseGet(() -> fields.field(Json.text(item, "fieldRef", "fieldPath")));
     }
 
     private Volume.Folder folder(String name, String claimName) {

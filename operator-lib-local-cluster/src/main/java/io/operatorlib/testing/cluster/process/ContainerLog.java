@@ -25,7 +25,7 @@ final class ContainerLog {
     /** More is not kept: a program that writes without end must not fill the disk. */
     private static final long LARGEST = 64L << 20;
 
-    /** How unshare of util-linux before 2.39 says, instead of ending likewise, that its child was killed. */
+    /** What unshare of util-linux before 2.39 prints, instead of passing the signal on, when its child is killed. */
     private static final String KILLED = "unshare: sigprocmask unblock failed: Invalid argument";
 
     private final Path file;
@@ -101,7 +101,7 @@ final class ContainerLog {
         notifyAll();
     }
 
-    /** Tells whether the outer process said that the container was killed, rather than ending in the same way. */
+    /** Whether the outer process printed that the container was killed. */
     boolean killed() {
         return killed;
     }

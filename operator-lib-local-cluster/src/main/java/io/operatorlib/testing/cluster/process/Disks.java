@@ -87,9 +87,9 @@ public final class Disks implements AutoCloseable {
             return folder;
         }
         Files.createDirectories(folder);
-        var said = watching.getOutputStream();
-        said.write((folder + "\n").getBytes(StandardCharsets.UTF_8));
-        said.flush();
+        var input = watching.getOutputStream();
+        input.write((folder + "\n").getBytes(StandardCharsets.UTF_8));
+        input.flush();
         if (!run("mount", "-t", "tmpfs", "-o", "mode=777,size=" + bytes, "tmpfs", folder.toString())) {
             throw new IOException("no file system could be mounted at " + folder);
         }

@@ -36,7 +36,7 @@ public final class Folders {
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException problem) throws IOException {
             if (problem instanceof NoSuchFileException) {
-                return FileVisitResult.CONTINUE; // somebody was faster
+                return FileVisitResult.CONTINUE; // already deleted
             }
             throw problem;
         }

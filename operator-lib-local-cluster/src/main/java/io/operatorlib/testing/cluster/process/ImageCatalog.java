@@ -22,11 +22,13 @@ public record ImageCatalog(List<LocalImage> images) {
         return new ImageCatalog(more);
     }
 
-    Optional<LocalImage> find(String name) {
+    /** The first image whose pattern matches the name. */
+    public Optional<LocalImage> find(String name) {
         return images.stream().filter(image -> image.standsFor(name)).findFirst();
     }
 
-    String names() {
+    /** The patterns of all images, for messages. */
+    public String names() {
         return images.isEmpty()
                 ? "no images"
                 : images.stream().map(LocalImage::pattern).collect(Collectors.joining(", "));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * How processes get namespaces of their own on this machine: as root, or else in a user namespace, where the kernel
- * lets everybody have one.
+ * allows that for unprivileged users.
  *
  * <p>The process that is started, and everything in its PID namespace, is killed by the kernel when the thread that
  * started it ends, however that comes.
@@ -27,7 +27,7 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
     /**
      * Finds out what this machine offers.
      *
-     * @throws IllegalStateException saying what is missing
+     * @throws IllegalStateException with what is missing in its message
      */
     static Isolation find() {
         Path setpriv = tool("setpriv");

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
+import io.operatorlib.testing.internal.Wildcard;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,11 +34,32 @@ public record LocalImage(
     private static final List<String> UNSAFE_ALLOWED =
             List.of("-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow");
 
+    /** The entry point that marks a simulated image. */
+    private static final List<String> NO_PROGRAM = List.of("<simulated>");
+
     public LocalImage {
         files = new LinkedHashMap<>(files);
         environment = new LinkedHashMap<>(environment);
         entrypoint = List.copyOf(entrypoint);
         arguments = List.copyOf(arguments);
+    }
+
+    /**
+     * An image whose containers run no program. They are ready at once, whatever their probes are. Init containers and
+     * the containers of Jobs exit with 0 at once; all others run until they are stopped. A cluster with only such images
+     * needs neither root nor namespaces.
+     *
+     * <pre>{@code
+     * ImageCatalog.of(LocalImage.programs("redis:*", redisServer), LocalImage.simulated("*"))
+     * }</pre>
+     */
+    public static LocalImage simulated(String pattern) {
+        return new LocalImage(pattern, Map.of(), Map.of(), NO_PROGRAM, List.of());
+    }
+
+    /** Whether this image was made by {@link #simulated}. */
+    public boolean isSimulated() {
+        return entrypoint.equals(NO_PROGRAM);
     }
 
     /** An image of nothing but the machine's own programs. */
@@ -86,7 +107,6 @@ public record LocalImage(
     }
 
     boolean standsFor(String image) {
-        String regex = Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-        return image.matches(regex);
+        return image.matches(Wildcard.regex(pattern));
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * </ul>
  *
  * <p><b>Limits.</b> {@code 127.0.0.1} is the machine's own address. A program that listens on all addresses without an
- * argument that says so occupies its port for all pods.
+ * address in its arguments or variables occupies its port for all pods.
  */
 final class PodNetwork {
     private static final Pattern ALL_ADDRESSES = Pattern.compile("(?<![\\w.:])(?:0\\.0\\.0\\.0|\\[::]):(\\d{1,5})\\b");

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Probes over the network. As a kubelet does, it believes any certificate: it asks whether somebody answers. */
+/** HTTP and TCP probes. Like a kubelet, it does not verify certificates. */
 final class Prober {
     private Prober() {}
 

@@ -63,7 +63,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
 
     private static final int LOOK_MILLIS = 10;
 
-    /** Of a command's output so much is told where a probe failed. */
+    /** The bytes of a command's output in the message of a failed probe. */
     private static final int PROBE_OUTPUT = 1024;
 
     private final Path folder;
@@ -82,7 +82,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
      *
      * @param folder where pods' folders are put; one's own, and not within a pod's mounts
      * @param disks what folders that outlive pods are on; stays the caller's, to close
-     * @throws IllegalStateException if the machine cannot isolate processes, saying what is missing
+     * @throws IllegalStateException if the machine cannot isolate processes, with what is missing in its message
      */
     public ProcessRuntime(Path folder, ImageCatalog images, Disks disks) {
         this.folder = folder.toAbsolutePath();
@@ -99,8 +99,8 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public void listen(ExitListener whom) {
-        listener = whom;
+    public void listen(ExitListener exits) {
+        listener = exits;
     }
 
     @Override
@@ -162,7 +162,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     private PodFolder prepared(String uid) {
         PodFolder pod = pods.get(uid);
         if (pod == null) {
-            throw new ContainerException("CreateContainerError", "the pod's surroundings were not prepared");
+            throw new ContainerException("CreateContainerError", "the pod's sandbox was not prepared");
         }
         return pod;
     }

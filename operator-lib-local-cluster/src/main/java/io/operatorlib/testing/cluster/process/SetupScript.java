@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * <p>The root is a small file system in memory. It shows the machine's system folders and its {@code /etc}, both
  * read-only; hosts, resolv.conf, nsswitch.conf and hostname are the pod's own.
  *
- * @param sandbox the folder of this container: where its root is put together, and where it says that it is set up
+ * @param sandbox the folder of this container, with its root and the file that marks the end of the setup
  * @param names the folder with the pod's hosts file
  * @param parent the process ID of the program that runs the cluster
  * @param binds what is seen where
@@ -46,13 +46,13 @@ record SetupScript(
     /** What container runtimes give; a container may write there though its root be read-only. */
     private static final String SHARED_MEMORY = "64m";
 
-    /** A loopback address at which nobody answers, so that a name that is not in the hosts file fails at once. */
+    /** A loopback address without a DNS server, so that a name that is not in the hosts file fails at once. */
     private static final String NO_SERVER = "127.255.255.253";
 
     /** A file or folder of this machine, seen at a path of the container. */
     record Bind(Path source, String target, boolean readOnly) {}
 
-    /** Where the script says that it is done and the program begins. */
+    /** The file that the script creates right before the program starts. */
     static Path begun(Path sandbox) {
         return sandbox.resolve("begun");
     }
@@ -74,7 +74,7 @@ record SetupScript(
         return String.join("\n", lines) + "\n";
     }
 
-    // the cluster may have died between the fork and the request to be told of its death
+    // the cluster may have died between the fork and the request for the parent-death signal
     private void orphanCheck(List<String> lines) {
         lines.add("up() { while read -r k v; do if [ \"$k\" = PPid: ]; then up=$v; fi; done < /proc/$1/status; }");
         lines.add("up self; up \"$up\"; [ \"$up\" = " + parent + " ] || exit 125");

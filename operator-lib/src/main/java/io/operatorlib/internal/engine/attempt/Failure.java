@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.ActionRejectedException;
+import io.operatorlib.KubeApiException;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
@@ -56,6 +57,9 @@ public record Failure(String step, String reason, String message, Duration atLea
     }
 
     public static Failure of(String step, Throwable why) {
+        if (why instanceof KubeApiException && why.getCause() instanceof ApiException cause) {
+            return of(step, cause);
+        }
         if (why instanceof ApiException refused) {
             // an admission webhook can put a sentence there, which the API server repeats in its message
             String reason = Texts.isReason(refused.reason()) ? refused.reason() : "Http" + refused.code();

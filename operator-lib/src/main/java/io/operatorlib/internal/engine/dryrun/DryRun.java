@@ -6,6 +6,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.Engine;
+import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class DryRun {
     private final List<String> acts = new ArrayList<>();
     private final Engine engine;
 
-    public DryRun(String name, List<Controller<?, ?>> controllers, List<String> namespaces, OperatorEnvironment ports) {
+    public DryRun(String name, List<Controller<?, ?>> controllers, EngineSettings settings, OperatorEnvironment ports) {
         this.api = new DryRunKubeApi(ports.kubeApi());
         List<Controller<?, ?>> recording = new ArrayList<>();
         for (Controller<?, ?> controller : controllers) {
@@ -38,7 +39,7 @@ public final class DryRun {
         this.engine = new Engine(
                 name,
                 recording,
-                namespaces,
+                settings,
                 new CrdRegistration(List.of(), name, CrdPolicy.CHECK, crd -> crd),
                 OperatorEnvironment.of(api, ports.scheduler()).meterRegistry(ports.meterRegistry()));
     }

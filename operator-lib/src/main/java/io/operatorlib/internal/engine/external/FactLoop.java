@@ -9,7 +9,6 @@ import io.operatorlib.internal.engine.external.FactTable.Poll;
 import io.operatorlib.internal.engine.external.FactTable.Slot;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
-import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.PlanExecutor;
 import io.operatorlib.internal.engine.write.PlanExecutor.PlannedAction;
 import io.operatorlib.spi.Scheduler;
@@ -76,8 +75,9 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         this.gate = scheduler.gate();
     }
 
-    public Optional<Scheduler.Task> start(String name) {
-        return observations.isEmpty() ? Optional.empty() : Optional.of(scheduler.fork(name, this::run));
+    /** @param threads makes the thread that schedules the polls */
+    public Optional<Scheduler.Task> start(Scheduler threads, String name) {
+        return observations.isEmpty() ? Optional.empty() : Optional.of(threads.fork(name, this::run));
     }
 
     public void stop() {
@@ -106,6 +106,18 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         long now = scheduler.nanoTime();
         observations.forEach((type, observation) -> table.track(new Slot(key, type), observation.deadline(), now));
         gate.open();
+    }
+
+    /**
+     * Polls all external state of a resource again, and has it reconciled afterwards.
+     *
+     * @return false if there is nothing to poll
+     */
+    public boolean refresh(ResourceKey key) {
+        long soon = scheduler.nanoTime() + SHORTEST_INTERVAL.toNanos();
+        observations.keySet().forEach(type -> table.refresh(new Slot(key, type), soon));
+        gate.open();
+        return !observations.isEmpty();
     }
 
     public void forget(ResourceKey key) {
@@ -181,8 +193,11 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
             return;
         }
         long now = scheduler.nanoTime();
-        observations.forEach((type, observation) ->
-                table.pace(new Slot(seen.resource().key(), type), interval(observation, seen), now));
+        observations.forEach((type, observation) -> {
+            var slot = new Slot(seen.resource().key(), type);
+            table.track(slot, observation.deadline(), now); // its namespace may have been selected only now
+            table.pace(slot, interval(observation, seen), now);
+        });
         gate.open();
     }
 
@@ -231,8 +246,8 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         @Nullable Observed<S, T> seen = null;
         ExternalState<?> fact;
         try {
-            var snapshot = observer.observe(slot.key(), outcomes.of(slot.key()), this::shown);
-            seen = snapshot.map(Snapshot::seen).orElse(null);
+            seen = observer.read(slot.key(), outcomes.of(slot.key()), this::shown)
+                    .orElse(null);
             fact = seen == null || observation == null
                     ? ExternalState.unknown("the resource does not exist")
                     : known(observer.poll(observation, seen));

@@ -103,6 +103,7 @@ final class FactTable {
         private boolean reports; // the next poll causes a reconcile whatever it finds
         private long began; // of the last poll that has ended
         private long ended;
+        private @Nullable Long refreshBy; // the latest time for the next poll, after an external event
         private @Nullable Poll poll;
 
         private Entry(Duration deadline) {
@@ -207,9 +208,23 @@ final class FactTable {
         }
     }
 
+    /** As {@link #pollAndReport}, but a poll in flight does not count: it may have read the state before the event. */
+    synchronized void refresh(Slot slot, long at) {
+        var entry = entries.get(slot);
+        if (entry != null && entry.refreshBy == null) {
+            entry.refreshBy = at;
+            if (entry.poll == null && !entry.acting) {
+                due.putIfEarlier(slot, at);
+            }
+        }
+    }
+
     private void dueUnlessInFlight(Entry entry, Slot slot, long at) {
         if (entry.poll == null && !entry.acting) {
             due.put(slot, at);
+            if (entry.refreshBy != null) {
+                due.putIfEarlier(slot, entry.refreshBy);
+            }
         }
     }
 
@@ -232,6 +247,8 @@ final class FactTable {
             var entry = Objects.requireNonNull(entries.get(slot), "a fact that is due is tracked");
             var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos());
             entry.poll = poll;
+            entry.reports |= entry.refreshBy != null;
+            entry.refreshBy = null;
             inFlight.add(poll);
             return poll;
         });

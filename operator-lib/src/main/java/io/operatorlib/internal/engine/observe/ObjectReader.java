@@ -11,10 +11,11 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
+import java.util.function.Supplier;
 
 /**
- * Decodes cached objects for reconcilers. Each call makes new objects, so that a reconciler that changes one affects no
- * other reader.
+ * Decodes cached objects for reconcilers. Readers share immutable values. All others are decoded for each reader, so that a
+ * reconciler that changes one affects no other.
  */
 record ObjectReader(Codec codec) {
 
@@ -23,9 +24,9 @@ record ObjectReader(Codec codec) {
      *
      * @throws UndecodableException if it does not fit its type; the message names the object
      */
-    <S, T> Resource<S, T> resource(Kind<S, T> kind, StoredObject stored, JsonObject json) {
+    <S, T> Resource<S, T> resource(Kind<S, T> kind, StoredObject stored, Supplier<JsonObject> json) {
         try {
-            return codec.resource(kind, json);
+            return shared(stored, kind, () -> codec.resource(kind, json.get()));
         } catch (CodecException e) {
             throw new UndecodableException(kind.kind() + " " + stored.key(), e);
         }
@@ -39,11 +40,24 @@ record ObjectReader(Codec codec) {
     <C extends KubernetesObject, V> V object(Selection<C, V> selection, StoredObject stored) {
         try {
             return whole(selection)
-                    ? selection.seenAs().cast(ObjectCodec.decode(codec, selection, stored.json()))
-                    : codec.decode(selection.seenAs(), stored.text());
+                    ? selection.seenAs().cast(ObjectCodec.decode(codec, selection, stored.text()))
+                    : shared(stored, selection.seenAs(), () -> codec.decode(selection.seenAs(), stored.text()));
         } catch (CodecException e) {
             throw new UndecodableException(KindRef.of(selection).kind() + " " + stored.key(), e);
         }
+    }
+
+    @SuppressWarnings("unchecked") // a value is shared together with its type
+    private static <V> V shared(StoredObject stored, Object type, Supplier<V> decode) {
+        Object known = stored.shared(type);
+        if (known != null) {
+            return (V) known;
+        }
+        V value = decode.get();
+        if (Immutability.isImmutable(value)) {
+            stored.share(type, value);
+        }
+        return value;
     }
 
     /** What the cache keeps of each selected object. */

@@ -21,6 +21,7 @@ import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes observations: what the caches hold for one resource, for its reconciler and its sources of external state. */
@@ -28,15 +29,23 @@ public final class Observer<S, T> {
     private final Controller<S, T> controller;
     private final ObjectReader reader;
     private final Caches caches;
+    private final SelectedNamespaces namespaces;
     private final KubeClient client;
     private final Scheduler scheduler;
     private final List<WatchedObjects<S, T, ?, ?>> watched = new ArrayList<>();
 
     /** @param client reads the objects that resources name */
-    public Observer(Controller<S, T> controller, Codec codec, Caches caches, KubeClient client, Scheduler scheduler) {
+    public Observer(
+            Controller<S, T> controller,
+            Codec codec,
+            Caches caches,
+            SelectedNamespaces namespaces,
+            KubeClient client,
+            Scheduler scheduler) {
         this.controller = controller;
         this.reader = new ObjectReader(codec);
         this.caches = caches;
+        this.namespaces = namespaces;
         this.client = client;
         this.scheduler = scheduler;
         controller.watched().forEach(each -> watched.add(watching(each)));
@@ -51,12 +60,32 @@ public final class Observer<S, T> {
     /**
      * Observes a resource.
      *
-     * @return empty if the resource does not exist
+     * @return empty if the resource does not exist, or its namespace is not selected
      * @throws UndecodableException if the resource, or an object that belongs to its observation, cannot be decoded: a
      *     child that cannot be decoded is not an absent child
      */
     public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, Facts facts) {
-        return caches.of(primary()).get(key).map(stored -> snapshot(stored, lastOutcome, facts));
+        return selected(key).map(stored -> {
+            JsonObject object = stored.json();
+            return new Snapshot<>(object, observed(stored, () -> object, lastOutcome, facts));
+        });
+    }
+
+    /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
+    public Optional<Observed<S, T>> read(ResourceKey key, Outcome lastOutcome, Facts facts) {
+        return selected(key).map(stored -> observed(stored, stored::json, lastOutcome, facts));
+    }
+
+    /** The resource, if it exists and its namespace is selected. */
+    public Optional<StoredObject> selected(ResourceKey key) {
+        return namespaces.contain(key) ? caches.of(primary()).get(key) : Optional.empty();
+    }
+
+    /** All resources in selected namespaces. */
+    public List<StoredObject> selected() {
+        return caches.of(primary()).all().stream()
+                .filter(stored -> namespaces.contain(stored.key()))
+                .toList();
     }
 
     /** Reads external state, or objects that the resource names. */
@@ -76,8 +105,8 @@ public final class Observer<S, T> {
         return KindRef.of(controller.kind());
     }
 
-    private Snapshot<S, T> snapshot(StoredObject stored, Outcome lastOutcome, Facts facts) {
-        JsonObject object = stored.json();
+    private Observed<S, T> observed(
+            StoredObject stored, Supplier<JsonObject> object, Outcome lastOutcome, Facts facts) {
         Kind<S, T> kind = controller.kind();
         Resource<S, T> resource = reader.resource(kind, stored, object);
         var builder = Observed.of(kind, resource)
@@ -89,7 +118,7 @@ public final class Observer<S, T> {
         controller
                 .observations()
                 .forEach(observed -> addFact(builder, observed.type(), facts.of(stored.key(), observed.type())));
-        return new Snapshot<>(object, builder.build());
+        return builder.build();
     }
 
     private <C extends KubernetesObject, V> void addOwned(
@@ -154,7 +183,7 @@ public final class Observer<S, T> {
     // a resource that cannot be decoded is reported by its own reconcile
     private Optional<Resource<S, T>> readable(StoredObject stored) {
         try {
-            return Optional.of(reader.resource(controller.kind(), stored, stored.json()));
+            return Optional.of(reader.resource(controller.kind(), stored, stored::json));
         } catch (UndecodableException e) {
             return Optional.empty();
         }

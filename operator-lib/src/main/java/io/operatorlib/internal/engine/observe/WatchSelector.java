@@ -20,8 +20,13 @@ import java.util.stream.Collectors;
 public record WatchSelector(
         KindRef kind, SortedMap<String, String> labels, SortedMap<String, String> fields, Class<?> seenAs) {
     public WatchSelector {
-        labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
-        fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+        labels = copy(labels);
+        fields = copy(fields);
+    }
+
+    // most are empty, and each observation looks up its caches by their selectors
+    private static SortedMap<String, String> copy(SortedMap<String, String> map) {
+        return map.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 
     /** All objects of a kind, whole. */
@@ -37,7 +42,7 @@ public record WatchSelector(
                 ObjectReader.whole(selection) ? JsonObject.class : selection.seenAs());
     }
 
-    ListQuery query(String namespace) {
+    public ListQuery query(String namespace) {
         return ListQuery.all(kind).in(namespace).labelled(selector(labels)).where(selector(fields));
     }
 

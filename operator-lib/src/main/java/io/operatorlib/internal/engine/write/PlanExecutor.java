@@ -36,6 +36,7 @@ import java.util.Set;
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last
  * one. Permission to write is checked before each step. Only finalizers that the controller declares are changed.
+ * Writes of an action have the same guarantees: see {@link RunningAction}.
  */
 public final class PlanExecutor<S, T> {
     private static final String FINALIZERS = "Finalizers";

@@ -322,8 +322,8 @@ public final class StepRunner<S, T> {
         for (Controller.Performance<?, S, T> performance : controller.performers()) {
             if (performance.family().isInstance(act)) {
                 attempt.allow(performance.deadline());
-                try {
-                    perform(performance, act, from, attempt::permit);
+                try (var running = new RunningAction(attempt, writer, codec)) {
+                    perform(performance, act, from, running);
                 } finally {
                     attempt.allowAgain();
                 }

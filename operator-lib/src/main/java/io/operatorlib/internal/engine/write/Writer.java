@@ -65,8 +65,9 @@ public final class Writer {
         return managers;
     }
 
-    void create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
-        send(attempt, target, () -> client.create(target.kind(), target.key().namespace(), object, manager));
+    JsonObject create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+        return send(
+                attempt, target, () -> client.create(target.kind(), target.key().namespace(), object, manager));
     }
 
     /** Applies an object, and returns the result. */
@@ -103,9 +104,10 @@ public final class Writer {
         return changed;
     }
 
-    void mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch) {
+    JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch) {
         JsonObject result = send(attempt, target, () -> client.mergePatch(target.kind(), target.key(), patch, manager));
         noOpWrites.remember(target, NoOpWriteCache.Part.PATCHED, patch, result);
+        return result;
     }
 
     /**

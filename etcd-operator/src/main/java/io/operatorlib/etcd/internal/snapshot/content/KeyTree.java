@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot.content;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The pages with etcd's keys, in the order of their revisions, and the revision of the snapshot, which stands nowhere but in
@@ -82,6 +83,7 @@ public final class KeyTree {
         if (depth > Long.SIZE || count > index.pages()) {
             throw new ContentException("its pages point in circles");
         }
+        Objects.checkIndex(page, index.pages());
         var children = index.children(page);
         for (int child : children) {
             collect(child, depth + 1);

@@ -18,10 +18,11 @@ public final class PageIndex {
     private static final int MAGIC = 0xED0CDAED;
     private static final int[] NONE = {};
 
-    // positions in the first page, after its header: magic, version, size of a page, flags, root
+    // positions in the first page, after its header: magic, version, size of a page, flags, root, ..., transaction
     private static final int MAGIC_AT = Page.HEADER;
     private static final int PAGE_SIZE_AT = Page.HEADER + 8;
     private static final int ROOT_AT = Page.HEADER + 16;
+    private static final int TRANSACTION_AT = Page.HEADER + 48;
 
     /** How many bytes {@link #isBeginning} needs. */
     public static final int BEGINNING = MAGIC_AT + Integer.BYTES;
@@ -31,6 +32,7 @@ public final class PageIndex {
     private int filled;
     private int number;
     private int root;
+    private long transaction = -1;
 
     /** Tells whether a file that begins like this is a database of etcd. */
     public static boolean isBeginning(byte[] first) {
@@ -59,6 +61,9 @@ public final class PageIndex {
                 return;
             }
         }
+        if (number < 2) {
+            readRoot();
+        }
         var read = new Page(page, 0);
         if (read.type() == Page.BRANCH && read.number() == number && read.furtherPages() == 0) {
             addBranch(read);
@@ -73,8 +78,16 @@ public final class PageIndex {
         if (!isBeginning(page) || size < SMALLEST_PAGE || size > LARGEST_PAGE || Integer.bitCount(size) != 1) {
             throw new ContentException("it does not begin like a database of etcd");
         }
-        root = Math.toIntExact(first.getLong(ROOT_AT));
         return size;
+    }
+
+    /** etcd writes the first two pages in turn. In a snapshot the first is the newer one; in a member's database either is. */
+    private void readRoot() {
+        var meta = ByteBuffer.wrap(page).order(ByteOrder.LITTLE_ENDIAN);
+        if (isBeginning(page) && meta.getLong(TRANSACTION_AT) > transaction) {
+            transaction = meta.getLong(TRANSACTION_AT);
+            root = Math.toIntExact(meta.getLong(ROOT_AT));
+        }
     }
 
     private void addBranch(Page branch) {

@@ -1,0 +1,28 @@
+plugins {
+    application
+}
+
+application {
+    mainClass = "com.example.greeting.GreetingOperator"
+}
+
+// region dependencies
+repositories {
+    mavenLocal()
+    mavenCentral()
+}
+
+dependencies {
+    implementation(platform("io.operatorlib:operator-lib-bom:0.1.0-SNAPSHOT"))
+    implementation("io.operatorlib:operator-lib")
+    runtimeOnly("ch.qos.logback:logback-classic")
+    testImplementation("io.operatorlib:operator-lib-testing")
+    testImplementation("org.junit.jupiter:junit-jupiter")
+    testImplementation("org.assertj:assertj-core")
+    testRuntimeOnly("org.junit.platform:junit-platform-launcher")
+}
+
+tasks.test {
+    useJUnitPlatform()
+}
+// endregion

@@ -1,0 +1,4 @@
+command: [kopf, run, --all-namespaces, --verbose, finalizer.py]
+setup: [crd.yaml]
+steps:
+  - apply: gadget.yaml

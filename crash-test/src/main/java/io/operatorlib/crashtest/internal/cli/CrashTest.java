@@ -1,0 +1,147 @@
+package io.operatorlib.crashtest.internal.cli;
+
+import io.operatorlib.crashtest.internal.report.Escape;
+import io.operatorlib.crashtest.internal.report.Report;
+import io.operatorlib.crashtest.internal.run.Run;
+import io.operatorlib.crashtest.internal.scenario.CannotTestException;
+import io.operatorlib.crashtest.internal.scenario.Fault;
+import io.operatorlib.crashtest.internal.scenario.Scenario;
+import io.operatorlib.crashtest.internal.search.Results;
+import io.operatorlib.crashtest.internal.search.Search;
+import io.operatorlib.crashtest.internal.search.Trial;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
+
+/** The program {@code crash-test}. The report goes to standard output, progress and errors to standard error. */
+public final class CrashTest {
+    private static final int WRONG_STATES = 1;
+    private static final int CANNOT_TEST = 2;
+    private static final int INTERRUPTED = 130;
+
+    /** After Ctrl-C, the time for runs to clean up and for the report to be written. */
+    private static final Duration SHUTDOWN = Duration.ofSeconds(30);
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private volatile boolean cancelled;
+
+    CrashTest(PrintWriter out, PrintWriter err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    public static void main(String[] arguments) {
+        var program = new CrashTest(
+                new PrintWriter(System.out, true, StandardCharsets.UTF_8),
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+        var exitCode = new CompletableFuture<Integer>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            program.cancelled = true;
+            exitCode.completeOnTimeout(INTERRUPTED, SHUTDOWN.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        }));
+        try {
+            exitCode.complete(program.run(List.of(arguments)));
+        } catch (RuntimeException | Error e) {
+            e.printStackTrace(program.err);
+            exitCode.complete(CANNOT_TEST); // the JVM's own code, 1, would accuse the operator
+        }
+        System.exit(exitCode.join());
+    }
+
+    int run(List<String> arguments) {
+        var options = new Options();
+        var parser = new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
+        try {
+            parser.parseArgs(arguments.toArray(String[]::new));
+            if (arguments.isEmpty() || parser.isUsageHelpRequested()) {
+                parser.setSeparator(" ").usage(arguments.isEmpty() ? err : out);
+                return arguments.isEmpty() ? CANNOT_TEST : 0;
+            }
+            if (parser.isVersionHelpRequested()) {
+                out.println("crash-test "
+                        + Objects.toString(CrashTest.class.getPackage().getImplementationVersion(), "(not packaged)"));
+                return 0;
+            }
+            return test(options, arguments);
+        } catch (CommandLine.ParameterException e) {
+            return fail(e.getMessage() + "\nSee crash-test --help. Options of the operator go after --.");
+        } catch (CannotTestException e) {
+            return fail(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return fail("cannot write to " + options.report + "; choose another folder with --report: " + e);
+        } catch (CancellationException | InterruptedException e) {
+            err.println("Interrupted.");
+            return INTERRUPTED;
+        }
+    }
+
+    private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
+        Scenario scenario = options.scenario(System.getenv());
+        List<List<Fault>> only = options.only.stream().map(Fault::parse).toList();
+        for (Fault fault : only.stream().flatMap(List::stream).toList()) {
+            if (!fault.fits(scenario)) {
+                return fail("'" + fault + "' cannot happen in this scenario; copy a fault from its report");
+            }
+        }
+        Files.createDirectories(options.report);
+        for (String name : Report.FILES) {
+            Files.deleteIfExists(options.report.resolve(name)); // or CI could publish an earlier result
+        }
+        Results results = new Search(
+                        scenario,
+                        plan -> Run.play(scenario, plan, () -> cancelled),
+                        line -> err.println(Escape.terminal(line)))
+                .run(only);
+        var report = new Report(scenario, results, invocation(arguments));
+        err.println();
+        out.print(report.text());
+        out.flush();
+        report.write(options.report);
+        err.println("Details: " + options.report.resolve("report.html"));
+        if (results.interrupted()) {
+            return INTERRUPTED;
+        }
+        if (!results.findings().isEmpty()) {
+            return WRONG_STATES;
+        }
+        if (!only.isEmpty() && results.count(Trial.Verdict.NOT_REACHED) > 0) {
+            return fail("the operator did not make the write that --only names; run without --only");
+        }
+        return results.count(Trial.Verdict.ERROR) > 0 ? CANNOT_TEST : 0;
+    }
+
+    /** The command line without {@code --only}. */
+    private static List<String> invocation(List<String> arguments) {
+        var words = new ArrayList<>(List.of(System.getProperty("crashtest.command", "crash-test")));
+        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+            String word = rest.next();
+            if (word.equals("--only")) {
+                rest.next();
+            } else if (!word.startsWith("--only=")) {
+                words.add(word);
+            }
+            if (word.equals("--")) {
+                rest.forEachRemaining(words::add);
+            }
+        }
+        return words;
+    }
+
+    private int fail(String message) {
+        err.println("crash-test: " + Escape.terminal(message));
+        return CANNOT_TEST;
+    }
+}

@@ -1,0 +1,227 @@
+package io.operatorlib.crashtest.internal.cluster;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crashtest.internal.scenario.CannotTestException;
+import io.operatorlib.crashtest.internal.scenario.Manifest;
+import io.operatorlib.crashtest.internal.state.Normalizer;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiRequest.Method;
+import io.operatorlib.spi.KubeApi;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Reads and writes the cluster as an administrator, without faults. */
+public final class ClusterClient {
+    private static final String FIELD_MANAGER = "crash-test";
+
+    /** A real API server serves a new CRD within a second when it is idle. */
+    private static final int DISCOVERY_ATTEMPTS = 50;
+
+    private static final Duration DISCOVERY_PAUSE = Duration.ofMillis(200);
+
+    /** Logs, locks, and the cluster's own bookkeeping. */
+    private static final Set<String> NOT_COMPARED = Set.of(
+            "/events",
+            "events.k8s.io/events",
+            "coordination.k8s.io/leases",
+            "/endpoints",
+            "discovery.k8s.io/endpointslices",
+            "/persistentvolumes",
+            "apps/controllerrevisions",
+            "apiextensions.k8s.io/customresourcedefinitions",
+            "apiregistration.k8s.io/apiservices",
+            "flowcontrol.apiserver.k8s.io/flowschemas",
+            "flowcontrol.apiserver.k8s.io/prioritylevelconfigurations",
+            "networking.k8s.io/ipaddresses",
+            "networking.k8s.io/servicecidrs");
+
+    private final KubeClient client;
+    private final CopyOnWriteArrayList<KindRef> kinds = new CopyOnWriteArrayList<>();
+
+    ClusterClient(KubeApi api) {
+        this.client = new KubeClient(api);
+    }
+
+    /** A live view of the kinds found so far, so that the garbage collector learns of new CRDs. */
+    List<KindRef> kinds() {
+        return Collections.unmodifiableList(kinds);
+    }
+
+    /** Looks for kinds that are new. */
+    public void discover() {
+        var versions = new ArrayList<>(List.of("v1"));
+        for (JsonObject group : Json.objects(get("/apis"), "groups")) {
+            Json.objects(group, "versions").forEach(version -> versions.add(Json.text(version, "groupVersion")));
+        }
+        for (String version : versions) {
+            for (KindRef kind : served(version)) {
+                if (kinds.stream()
+                        .noneMatch(known -> known.group().equals(kind.group())
+                                && known.kind().equals(kind.kind()))) {
+                    kinds.add(kind);
+                }
+            }
+        }
+    }
+
+    private List<KindRef> served(String apiVersion) {
+        int slash = apiVersion.indexOf('/');
+        return Json.objects(get((slash < 0 ? "/api/" : "/apis/") + apiVersion), "resources").stream()
+                .filter(resource -> Json.list(resource, "verbs").contains(new JsonPrimitive("watch")))
+                .map(resource -> new KindRef(
+                        apiVersion.substring(0, Math.max(0, slash)),
+                        apiVersion.substring(slash + 1),
+                        Json.text(resource, "kind"),
+                        Json.text(resource, "name"),
+                        Json.flag(resource, "namespaced")))
+                .toList();
+    }
+
+    /** Applies on the server side. A CRD is served when this returns. */
+    public void apply(Manifest manifest) throws InterruptedException {
+        JsonObject object = manifest.object();
+        send(
+                manifest,
+                ApiRequest.of(Method.PATCH, path(manifest))
+                        .with("fieldManager", FIELD_MANAGER)
+                        .with("force", "true")
+                        .with("fieldValidation", "Strict")
+                        .withBody("application/apply-patch+yaml", object.toString()));
+        if (manifest.kind().equals("CustomResourceDefinition")) {
+            for (JsonObject version : Json.objects(object, "spec", "versions")) {
+                if (Json.flag(version, "served")) {
+                    awaitServed(
+                            Json.text(object, "spec", "group") + "/" + Json.text(version, "name"),
+                            Json.text(object, "spec", "names", "kind"));
+                }
+            }
+        }
+    }
+
+    /** Requests the deletion, and does not wait for finalizers. */
+    public void delete(Manifest manifest) {
+        try {
+            sendIfFound(ApiRequest.of(Method.DELETE, path(manifest)).with("propagationPolicy", "Background"));
+        } catch (ApiException e) {
+            throw refused(manifest, e);
+        }
+    }
+
+    private void send(Manifest manifest, ApiRequest request) {
+        try {
+            client.send(request);
+        } catch (ApiException e) {
+            throw refused(manifest, e);
+        }
+    }
+
+    private static CannotTestException refused(Manifest manifest, ApiException e) {
+        return new CannotTestException("the API server refused " + manifest + ": " + e.status(), e);
+    }
+
+    private void awaitServed(String apiVersion, String kind) throws InterruptedException {
+        for (int attempt = 0;
+                attempt < DISCOVERY_ATTEMPTS && find(apiVersion, kind).isEmpty();
+                attempt++) {
+            Thread.sleep(DISCOVERY_PAUSE.toMillis());
+        }
+    }
+
+    private Optional<KindRef> find(String apiVersion, String kind) {
+        return served(apiVersion).stream()
+                .filter(each -> each.kind().equals(kind))
+                .findFirst();
+    }
+
+    private String path(Manifest manifest) {
+        String apiVersion = Json.text(manifest.object(), "apiVersion");
+        ResourceKey key = Json.key(manifest.object());
+        return find(apiVersion, manifest.kind())
+                .orElseThrow(() -> new CannotTestException(
+                        manifest + ": the API server has no such kind in " + apiVersion + "; give its CRD with --crd"))
+                .path(key.namespace().isEmpty() ? new ResourceKey("default", key.name()) : key);
+    }
+
+    /** The revision of the whole store. It grows with every change. */
+    public long revision() {
+        return Long.parseLong(Json.resourceVersion(get("/api/v1/namespaces/kube-public/limitranges")));
+    }
+
+    /** The objects that are compared. */
+    public List<JsonObject> objects() {
+        var objects = new ArrayList<JsonObject>();
+        for (KindRef kind : kinds) {
+            if (NOT_COMPARED.contains(kind.group() + "/" + kind.plural())) {
+                continue;
+            }
+            var list = ApiRequest.of(Method.GET, kind.collection(""))
+                    .with("labelSelector", "!kubernetes.io/bootstrapping");
+            for (JsonObject object : Json.objects(sendIfFound(list), "items")) {
+                object.addProperty("apiVersion", kind.apiVersion());
+                object.addProperty("kind", kind.kind());
+                if (!madeByCluster(kind, object)) {
+                    objects.add(object);
+                }
+            }
+        }
+        return objects;
+    }
+
+    /** The pods and ReplicaSets of a workload depend on its history. The workload's status stands for them. */
+    private static boolean madeByCluster(KindRef kind, JsonObject object) {
+        return switch (kind.kind()) {
+            case "Pod", "ReplicaSet", "Job" ->
+                Json.objects(object, "metadata", "ownerReferences").stream()
+                        .anyMatch(owner -> Json.text(owner, "apiVersion").matches("(apps|batch)/v1"));
+            case "ConfigMap" ->
+                Json.key(object)
+                        .name()
+                        .matches("kube-root-ca.crt|extension-apiserver-authentication|kube-apiserver-legacy-.*");
+            case "Service" -> Json.key(object).equals(new ResourceKey("default", "kubernetes"));
+            default -> false;
+        };
+    }
+
+    /** Gives the object at a path a new resource version, by adding an annotation and removing it again. */
+    public void touch(String path) {
+        for (String value : List.of("\"true\"", "null")) {
+            sendIfFound(ApiRequest.of(Method.PATCH, path)
+                    .with("fieldManager", FIELD_MANAGER + "-conflict")
+                    .withBody(
+                            "application/merge-patch+json",
+                            "{\"metadata\":{\"annotations\":{\"" + Normalizer.CONFLICT_ANNOTATION + "\":" + value
+                                    + "}}}"));
+        }
+    }
+
+    public void deleteLease(ResourceKey key) {
+        sendIfFound(ApiRequest.of(
+                Method.DELETE, new KindRef("coordination.k8s.io", "v1", "Lease", "leases", true).path(key)));
+    }
+
+    private JsonObject get(String path) {
+        return sendIfFound(ApiRequest.of(Method.GET, path));
+    }
+
+    private JsonObject sendIfFound(ApiRequest request) {
+        try {
+            return client.send(request);
+        } catch (ApiException e) {
+            if (e.code() == 404) {
+                return new JsonObject();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.operatorlib.crashtest.internal.process;
+
+import io.operatorlib.crashtest.internal.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The operator of one run. It has a home folder of its own and almost none of the user's variables. Thread-safe. */
+public final class OperatorProcess implements AutoCloseable {
+    /** Programs need these to start, and none is a credential. */
+    private static final Set<String> INHERITED = Set.of("PATH", "LANG", "LC_ALL", "TZ", "JAVA_HOME");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(kubeconfig|port)}");
+
+    /** The end of the log that a report keeps. */
+    private static final int LOG_BYTES = 64 << 10;
+
+    private final Scenario scenario;
+    private final Path home;
+    private final Path kubeconfig;
+    private final Path log;
+    private @Nullable ProcessTree tree;
+
+    /** @param folder readable by the user only */
+    public OperatorProcess(Scenario scenario, Path folder, String kubeconfigText) throws IOException {
+        this.scenario = scenario;
+        this.home = folder.resolve("home");
+        this.kubeconfig =
+                Files.writeString(Files.createDirectories(home.resolve(".kube")).resolve("config"), kubeconfigText);
+        this.log = Files.createFile(folder.resolve("operator.log"));
+    }
+
+    public synchronized void start() throws IOException {
+        var builder = new ProcessBuilder(
+                        scenario.command().stream().map(this::fill).toList())
+                .directory(scenario.directory().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        Map<String, String> environment = builder.environment();
+        environment.keySet().retainAll(INHERITED);
+        environment.put("HOME", home.toString());
+        // as in a restarted container, temporary files are gone
+        environment.put("TMPDIR", Files.createTempDirectory(home, "tmp").toString());
+        // the JVM takes the home folder from the password file, not from HOME
+        environment.put("JAVA_TOOL_OPTIONS", "\"-Duser.home=" + home + "\"");
+        environment.put("AWS_EC2_METADATA_DISABLED", "true");
+        scenario.environment().forEach((name, value) -> environment.put(name, fill(value)));
+        environment.put("KUBECONFIG", kubeconfig.toString());
+        Files.writeString(log, "--- crash-test starts the operator ---\n", StandardOpenOption.APPEND);
+        tree = new ProcessTree(builder);
+    }
+
+    private String fill(String text) {
+        return PLACEHOLDER
+                .matcher(text)
+                .replaceAll(match ->
+                        match.group(1).equals("port") ? freePort() : Matcher.quoteReplacement(kubeconfig.toString()));
+    }
+
+    private static String freePort() {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return Integer.toString(socket.getLocalPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether it was started and has not been killed since. */
+    public synchronized boolean started() {
+        return tree != null;
+    }
+
+    /** The exit code, if it has exited by itself. */
+    public synchronized OptionalInt exitCode() {
+        return tree == null ? OptionalInt.empty() : tree.exitCode();
+    }
+
+    public synchronized boolean busy() {
+        return tree != null && tree.busy();
+    }
+
+    /** Kills the operator and its children. */
+    public synchronized void kill() {
+        if (tree != null) {
+            tree.kill();
+            tree = null;
+        }
+    }
+
+    /** The end of the output of all starts. */
+    public String log() throws IOException {
+        try (var in = Files.newInputStream(log)) {
+            in.skipNBytes(Math.max(0, Files.size(log) - LOG_BYTES));
+            return new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}

@@ -1,0 +1,134 @@
+package io.operatorlib.crashtest.internal.process;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A process with all that it starts. On Linux it gets a session of its own, so that children are found even after their
+ * parent has exited. Elsewhere only descendants are found.
+ */
+final class ProcessTree {
+    private static final Path PROC = Path.of("/proc");
+
+    /** Looking for children reads the whole process table, so only every so many samples do it. */
+    private static final int SAMPLES_PER_SEARCH = 10;
+
+    /** A child can fork between the search and the kill. */
+    private static final int KILL_ROUNDS = 10;
+
+    /** Without {@code /proc}: more CPU time than this between two samples is work. */
+    private static final Duration IDLE_CPU = Duration.ofMillis(10);
+
+    /** Reads a process group, and kills it when the input ends. That happens even if this JVM gets SIGKILL. */
+    private static final String WATCHDOG = "read group || exit; read end; kill -s KILL -- -$group";
+
+    private final @Nullable Process watchdog;
+    private final Process root;
+    private final Set<ProcessHandle> members = new LinkedHashSet<>();
+    private Duration cpu = Duration.ZERO;
+    private int samples;
+
+    ProcessTree(ProcessBuilder builder) throws IOException {
+        Optional<String> setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
+                .filter(file -> Files.isExecutable(Path.of(file)))
+                .findFirst();
+        watchdog = setsid.isEmpty() ? null : new ProcessBuilder(setsid.get(), "/bin/sh", "-c", WATCHDOG).start();
+        try {
+            root = builder.command(Stream.concat(setsid.stream(), builder.command().stream())
+                            .toList())
+                    .start();
+        } catch (IOException e) {
+            endWatchdog();
+            throw e;
+        }
+        members.add(root.toHandle());
+        if (watchdog != null) {
+            // PrintStream ignores a broken pipe: the run does not depend on the watchdog
+            new PrintStream(watchdog.getOutputStream(), true, StandardCharsets.US_ASCII).println(root.pid());
+        }
+        root.getOutputStream().close(); // as in a container, the input is empty
+    }
+
+    OptionalInt exitCode() {
+        return root.isAlive() ? OptionalInt.empty() : OptionalInt.of(root.exitValue());
+    }
+
+    /** Whether a thread computes, or waits for a CPU or a disk. CPU time alone misses a starved process. */
+    boolean busy() {
+        if (samples++ % SAMPLES_PER_SEARCH == 0) {
+            search();
+        }
+        if (Files.isDirectory(PROC)) {
+            return members.stream().anyMatch(ProcessTree::hasRunnableThread);
+        }
+        Duration before = cpu;
+        cpu = members.stream()
+                .flatMap(member -> member.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
+        return cpu.minus(before).abs().compareTo(IDLE_CPU) > 0;
+    }
+
+    /** Sends SIGKILL to all, and waits for the first process. */
+    void kill() {
+        search();
+        int round = 0;
+        do {
+            members.forEach(ProcessHandle::destroyForcibly);
+        } while (search() && ++round < KILL_ROUNDS);
+        root.onExit().join();
+        endWatchdog();
+    }
+
+    private void endWatchdog() {
+        if (watchdog != null) {
+            watchdog.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Returns whether it found a new process. */
+    private boolean search() {
+        members.removeIf(member -> !member.isAlive());
+        String session = Long.toString(root.pid());
+        return members.addAll(Stream.concat(
+                        root.descendants(),
+                        ProcessHandle.allProcesses()
+                                .filter(process -> Stat.of(PROC.resolve(Long.toString(process.pid())))
+                                        .session()
+                                        .equals(session)))
+                .toList());
+    }
+
+    private static boolean hasRunnableThread(ProcessHandle process) {
+        try (Stream<Path> threads = Files.list(PROC.resolve(process.pid() + "/task"))) {
+            return threads.map(thread -> Stat.of(thread).state())
+                    .anyMatch(state -> state.equals("R") || state.equals("D"));
+        } catch (IOException | UncheckedIOException exited) {
+            return false;
+        }
+    }
+
+    /** Fields 3 and 6 of proc_pid_stat(5); empty if the process has exited. */
+    private record Stat(String state, String session) {
+        static Stat of(Path folder) {
+            try {
+                String line = Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1);
+                String[] fields =
+                        line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 5);
+                return fields.length < 5 ? new Stat("", "") : new Stat(fields[0], fields[3]);
+            } catch (IOException exited) {
+                return new Stat("", "");
+            }
+        }
+    }
+}

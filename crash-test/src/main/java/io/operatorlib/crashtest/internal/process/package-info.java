@@ -1,0 +1,5 @@
+/** The operator's processes. */
+@NullMarked
+package io.operatorlib.crashtest.internal.process;
+
+import org.jspecify.annotations.NullMarked;

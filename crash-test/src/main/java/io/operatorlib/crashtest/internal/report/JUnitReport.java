@@ -1,0 +1,61 @@
+package io.operatorlib.crashtest.internal.report;
+
+import io.operatorlib.crashtest.internal.search.Results;
+import io.operatorlib.crashtest.internal.search.Trial;
+import java.util.Objects;
+
+/** JUnit XML with one test case for each trial. Failures with the same wrong state share a class name. */
+final class JUnitReport {
+    private JUnitReport() {}
+
+    static String render(Report report) {
+        Results results = report.results();
+        int interruption = results.interrupted() ? 1 : 0;
+        var out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+        out.append(
+                "<testsuite name=\"crash-test\" tests=\"%s\" failures=\"%s\" errors=\"%s\" skipped=\"%s\" time=\"%s\">\n"
+                        .formatted(
+                                results.trials().size() + interruption,
+                                results.count(Trial.Verdict.FAILED),
+                                results.count(Trial.Verdict.ERROR) + interruption,
+                                results.count(Trial.Verdict.NOT_REACHED) + results.count(Trial.Verdict.UNCONFIRMED),
+                                results.took().toSeconds()));
+        int number = 0;
+        for (Results.Finding finding : results.findings()) {
+            number++;
+            for (Trial trial : finding.trials()) {
+                Trial.Evidence evidence = Objects.requireNonNull(trial.evidence());
+                out.append(testCase(
+                        "crash-test.wrong-state-" + number,
+                        trial.name(),
+                        element("failure", evidence.headline(), report.describe(trial, evidence))));
+            }
+        }
+        for (Trial trial : results.trials()) {
+            if (trial.verdict() != Trial.Verdict.FAILED) {
+                out.append(testCase("crash-test", trial.name(), remark(trial)));
+            }
+        }
+        if (results.interrupted()) {
+            out.append(testCase("crash-test", "remaining trials", element("error", "interrupted", "")));
+        }
+        return out.append("</testsuite>\n").toString();
+    }
+
+    private static String remark(Trial trial) {
+        return switch (trial.verdict()) {
+            case ERROR -> element("error", "the run could not be carried out", trial.detail());
+            case NOT_REACHED, UNCONFIRMED -> element("skipped", trial.verdict().toString(), trial.detail());
+            default -> "";
+        };
+    }
+
+    private static String testCase(String group, String name, String content) {
+        return "  <testcase classname=\"%s\" name=\"%s\">%s</testcase>\n"
+                .formatted(group, Escape.markup(name), content);
+    }
+
+    private static String element(String tag, String message, String text) {
+        return "<%s message=\"%s\">%s</%s>".formatted(tag, Escape.markup(message), Escape.markup(text), tag);
+    }
+}

@@ -1,0 +1,74 @@
+package io.operatorlib.crashtest.internal.run;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.crashtest.internal.cluster.ClusterClient;
+import io.operatorlib.crashtest.internal.scenario.Ignore;
+import io.operatorlib.crashtest.internal.state.Difference;
+import io.operatorlib.crashtest.internal.state.Field;
+import io.operatorlib.crashtest.internal.state.Normalizer;
+import io.operatorlib.crashtest.internal.state.ObjectId;
+import io.operatorlib.crashtest.internal.state.Snapshot;
+import io.operatorlib.crashtest.internal.state.State;
+import io.operatorlib.internal.json.Json;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The latest state of the cluster. It is read again only when the store's revision has changed. */
+final class ClusterView {
+    /** Creating one of these again does not bring back what it held. */
+    private static final Set<String> HOLD_DATA = Set.of("PersistentVolumeClaim", "Secret");
+
+    private final ClusterClient cluster;
+    private final List<Ignore> ignored;
+    private final Map<ObjectId, String> settledUids = new HashMap<>();
+    private long revision = -1;
+    private List<JsonObject> objects = List.of();
+    private State state = new State(Map.of());
+
+    ClusterView(ClusterClient cluster, List<Ignore> ignored) {
+        this.cluster = cluster;
+        this.ignored = ignored;
+    }
+
+    /** Returns the fields that have changed since the last call. A new timestamp is no change. */
+    List<Field> refresh() {
+        long now = cluster.revision();
+        if (now == revision) {
+            return List.of();
+        }
+        revision = now;
+        objects = cluster.objects();
+        State before = state;
+        state = Normalizer.normalize(Snapshot.of(objects), ignored, id -> false);
+        return state.differencesFrom(before).stream().map(Difference::field).toList();
+    }
+
+    /** Includes the kinds of new CRDs from the next refresh on. */
+    void discover() {
+        cluster.discover();
+        revision = -1;
+    }
+
+    /** From now on, snapshots tell which of the present claims and Secrets have been replaced. */
+    void rememberIdentities() {
+        settledUids.clear();
+        objects.stream()
+                .filter(object -> HOLD_DATA.contains(Json.text(object, "kind")))
+                .forEach(object -> settledUids.put(ObjectId.of(object), Json.uid(object)));
+    }
+
+    Snapshot snapshot(Set<Field> changing) {
+        return new Snapshot(
+                objects,
+                objects.stream()
+                        .filter(object -> !settledUids
+                                .getOrDefault(ObjectId.of(object), Json.uid(object))
+                                .equals(Json.uid(object)))
+                        .map(ObjectId::of)
+                        .collect(Collectors.toSet()),
+                changing);
+    }
+}

@@ -1,0 +1,135 @@
+package io.operatorlib.crashtest.internal.run;
+
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crashtest.internal.scenario.Write;
+import io.operatorlib.testing.apiproxy.ApiProxy;
+import io.operatorlib.testing.apiserver.Call;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Records the operator's requests. Thread-safe. */
+final class Traffic {
+    /** Bounds the memory that an operator in a hot loop takes. */
+    private static final int MAX_RECORDED = 5_000;
+
+    private static final Set<String> GROUPS_WITHOUT_EFFECT =
+            Set.of("coordination.k8s.io", "events.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
+
+    private final long begun = System.nanoTime();
+    private final List<String> timeline = new ArrayList<>();
+    private final List<Write> accepted = new ArrayList<>();
+    private final Set<ResourceKey> leases = new HashSet<>();
+
+    /** The line of each write that has not ended. */
+    private final IdentityHashMap<Call, Integer> lines = new IdentityHashMap<>();
+
+    private int step;
+    private int inFlight;
+    private boolean requested;
+    private boolean connected;
+    private boolean acceptsStaleLists;
+
+    void record(ApiProxy proxy) {
+        proxy.on(any -> true).before(this::arrived);
+        proxy.on(call -> !call.verb().equals("watch")).observe(this::ended);
+        proxy.on(Traffic::isWrite).then(this::accept);
+    }
+
+    /** Events, leader election, access reviews and dry runs are not points for faults. */
+    static boolean isWrite(Call call) {
+        return call.mutating() && isWork(call) && !call.request().query().containsKey("dryRun");
+    }
+
+    private static boolean isWork(Call call) {
+        return !call.resource().isEmpty()
+                && !GROUPS_WITHOUT_EFFECT.contains(call.group())
+                && !(call.group().isEmpty() && call.resource().equals("events"));
+    }
+
+    synchronized Write write(Call call) {
+        return new Write(
+                step,
+                call.verb(),
+                call.resource() + (call.subresource().isEmpty() ? "" : "/" + call.subresource()),
+                RequestBodies.name(call));
+    }
+
+    private synchronized void arrived(Call call) {
+        boolean lists = call.verb().equals("list");
+        boolean watches = call.verb().equals("watch");
+        inFlight += watches ? 0 : 1;
+        requested |= isWork(call);
+        connected |= isWork(call) && (lists || watches);
+        acceptsStaleLists |= lists && "0".equals(call.request().query().get("resourceVersion"));
+        if (call.mutating()
+                && call.group().equals("coordination.k8s.io")
+                && !call.namespace().isEmpty()) {
+            leases.add(new ResourceKey(call.namespace(), RequestBodies.name(call)));
+        }
+        if (isWrite(call) && timeline.size() < MAX_RECORDED) {
+            List<String> fields = RequestBodies.patchedFields(call);
+            lines.put(call, timeline.size());
+            note("  " + write(call) + (fields.isEmpty() ? "" : " " + fields));
+        }
+    }
+
+    private synchronized void ended(Call call, int status) {
+        inFlight--;
+        Integer line = lines.remove(call);
+        if (line != null) {
+            timeline.set(line, timeline.get(line) + " -> " + (status == 0 ? "not delivered" : status));
+        }
+    }
+
+    private synchronized void accept(Call call) {
+        if (accepted.size() < MAX_RECORDED) {
+            accepted.add(write(call));
+        }
+    }
+
+    synchronized void note(String event) {
+        timeline.add(String.format(Locale.ROOT, "%6.1fs  %s", (System.nanoTime() - begun) / 1e9, event));
+    }
+
+    synchronized void beginStep(int number, String description) {
+        step = number;
+        note(description);
+    }
+
+    synchronized void operatorStarts() {
+        connected = false;
+        note("the operator starts");
+    }
+
+    /** Whether the operator has listed or watched something since its last start. */
+    synchronized boolean connected() {
+        return connected;
+    }
+
+    /** Whether a request is under way, or has arrived since the last call. */
+    synchronized boolean sampleActivity() {
+        boolean active = requested || inFlight > 0;
+        requested = false;
+        return active;
+    }
+
+    synchronized boolean acceptsStaleLists() {
+        return acceptsStaleLists;
+    }
+
+    synchronized List<Write> accepted() {
+        return List.copyOf(accepted);
+    }
+
+    synchronized Set<ResourceKey> leases() {
+        return Set.copyOf(leases);
+    }
+
+    synchronized List<String> timeline() {
+        return List.copyOf(timeline);
+    }
+}

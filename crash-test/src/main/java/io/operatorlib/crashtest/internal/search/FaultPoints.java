@@ -1,0 +1,89 @@
+package io.operatorlib.crashtest.internal.search;
+
+import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.scenario.Fault;
+import io.operatorlib.crashtest.internal.scenario.FaultKind;
+import io.operatorlib.crashtest.internal.scenario.Scenario;
+import io.operatorlib.crashtest.internal.scenario.Write;
+import io.operatorlib.crashtest.internal.state.Normalizer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Derives the faults to try from the writes of earlier runs. */
+final class FaultPoints {
+    /** More repetitions of one write in one step are periodic work, or more of the same. */
+    static final int MAX_OCCURRENCES = 5;
+
+    /** The second fault of a pair. These end by themselves, so they combine with any first one. */
+    private static final Set<FaultKind> SECOND = EnumSet.of(
+            FaultKind.KILLED_AFTER,
+            FaultKind.KILLED_BEFORE,
+            FaultKind.REPLY_LOST,
+            FaultKind.CONFLICT,
+            FaultKind.SERVER_ERROR);
+
+    private final Scenario scenario;
+    private final List<RunResult> references;
+    private final List<Set<String>> names;
+
+    FaultPoints(Scenario scenario, List<RunResult> references) {
+        this.scenario = scenario;
+        this.references = references;
+        this.names = references.stream()
+                .map(run -> run.writes().stream()
+                        .map(write -> Normalizer.namePattern(write.name()))
+                        .collect(Collectors.toSet()))
+                .toList();
+    }
+
+    /** Each fault at each write that all fault-free runs made. */
+    List<List<Fault>> singles() {
+        var faults = new LinkedHashSet<>(faultsAt(references.get(0).writes(), 0));
+        references.forEach(run -> faults.retainAll(new HashSet<>(faultsAt(run.writes(), 0))));
+        if (references.stream().noneMatch(RunResult::acceptsStaleLists)) {
+            faults.removeIf(fault -> fault.kind() == FaultKind.STALE_RESTART);
+        }
+        if (scenario.faults().contains(FaultKind.MISSED_EVENTS)) {
+            IntStream.rangeClosed(1, scenario.steps().size()).forEach(step -> faults.add(Fault.missedEvents(step)));
+        }
+        return faults.stream().map(List::of).toList();
+    }
+
+    /** Pairs whose second fault hits the recovery from the first, in the same step. */
+    List<List<Fault>> pairs(Fault first, RunResult run) {
+        if (first.kind() == FaultKind.STALE_RESTART || first.kind() == FaultKind.KILLED_THEN_DELETED) {
+            return List.of();
+        }
+        boolean delivered = !EnumSet.of(FaultKind.KILLED_BEFORE, FaultKind.SERVER_ERROR, FaultKind.MISSED_EVENTS)
+                .contains(first.kind());
+        return faultsAt(run.writes(), run.writesBeforeFault() + (delivered ? 1 : 0)).stream()
+                .filter(second -> second.step() == first.step() && SECOND.contains(second.kind()))
+                .map(second -> List.of(first, second))
+                .toList();
+    }
+
+    private List<Fault> faultsAt(List<Write> writes, int from) {
+        var faults = new ArrayList<Fault>();
+        for (int i = from; i < writes.size(); i++) {
+            String name = Normalizer.namePattern(writes.get(i).name());
+            Write write = writes.get(i).named(names.stream().allMatch(run -> run.contains(name)) ? name : "*");
+            int occurrence = (int) writes.subList(0, i + 1).stream()
+                    .filter(write::matches)
+                    .limit(MAX_OCCURRENCES + 1)
+                    .count();
+            for (FaultKind kind : scenario.faults()) {
+                var fault = new Fault(kind, write, occurrence);
+                if (kind != FaultKind.MISSED_EVENTS && occurrence <= MAX_OCCURRENCES && fault.fits(scenario)) {
+                    faults.add(fault);
+                }
+            }
+        }
+        return faults;
+    }
+}

@@ -1,0 +1,17 @@
+package io.operatorlib.crashtest.internal.state;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The cluster at the end of a step.
+ *
+ * @param replaced the claims and Secrets that were deleted and created again during the step
+ * @param changing the fields that had not stopped changing
+ */
+public record Snapshot(List<JsonObject> objects, Set<ObjectId> replaced, Set<Field> changing) {
+    public static Snapshot of(List<JsonObject> objects) {
+        return new Snapshot(objects, Set.of(), Set.of());
+    }
+}

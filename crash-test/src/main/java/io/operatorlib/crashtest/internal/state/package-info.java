@@ -1,0 +1,5 @@
+/** The comparison of cluster states. It does no I/O. */
+@NullMarked
+package io.operatorlib.crashtest.internal.state;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,140 @@
+package io.operatorlib.crashtest.internal.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonElement;
+import io.operatorlib.internal.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScenarioTest {
+    /** Every key of the first release. Later releases must read this file. */
+    private static final String FILE = """
+            command: [/bin/sh, "{kubeconfig}"]
+            env: {DEBUG: 1}
+            setup: [objects]
+            steps: [apply: objects/a.yaml, delete: objects]
+            programs: {"shell:*": /bin/sh}
+            faults: [conflict]
+            pairs: 7
+            repeat: 5
+            ignore: ["Gadget/a:status.count"]
+            quiet: 500ms
+            patience: 1m30s
+            timeout: 5m
+            parallel: 3
+            apiServer: built-in
+            """;
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeManifests() throws IOException {
+        Path objects = Files.createDirectory(folder.resolve("objects"));
+        Files.writeString(
+                objects.resolve("a.yaml"),
+                "---\n{apiVersion: v1, kind: A, metadata: {name: a}, day: 2020-01-01}\n---\n");
+        Files.writeString(objects.resolve("kustomization.yaml"), "resources: [a.yaml]");
+    }
+
+    private Scenario read(String text) throws IOException {
+        JsonElement settings = YamlFiles.read(Files.writeString(folder.resolve("test.yaml"), text))
+                .get(0);
+        return new ScenarioReader(Json.object(settings), folder, Map.of()).read();
+    }
+
+    @Test
+    void aFileOfTheFirstReleaseIsRead() throws IOException {
+        var manifests = List.of(new Manifest(
+                folder.resolve("objects/a.yaml"),
+                Json.parse("{apiVersion: v1, kind: A, metadata: {name: a}, day: '2020-01-01'}")));
+        assertThat(read(FILE))
+                .isEqualTo(new Scenario(
+                        List.of("/bin/sh", "{kubeconfig}"),
+                        Map.of("DEBUG", "1"),
+                        folder,
+                        manifests,
+                        List.of(
+                                new Scenario.Step(false, "objects/a.yaml", manifests),
+                                new Scenario.Step(true, "objects", manifests)),
+                        Map.of("shell:*", Path.of("/bin/sh")),
+                        Set.of(FaultKind.CONFLICT),
+                        7,
+                        5,
+                        List.of(new Ignore("Gadget", "a", "status.count")),
+                        new Scenario.Waits(Duration.ofMillis(500), Duration.ofSeconds(90), Duration.ofMinutes(5)),
+                        3,
+                        null));
+    }
+
+    @Test
+    void aDamagedFileIsReadOrRefusedWithAMessage() throws IOException {
+        var random = new Random(1);
+        List<String> noise =
+                List.of("", "[", "{}", ":", "\n", "~", "99999999999", "&a [*a]", "!!int ", "!!map ", "\"\\0\"", "-");
+        int refused = 0;
+        for (int i = 0; i < 1000; i++) {
+            int at = random.nextInt(FILE.length());
+            try {
+                read(new StringBuilder(FILE)
+                        .replace(at, at + random.nextInt(8), noise.get(random.nextInt(noise.size())))
+                        .toString());
+            } catch (CannotTestException expected) {
+                refused++;
+            }
+        }
+        assertThat(refused).isBetween(500, 999);
+    }
+
+    @Test
+    void aRealServerNeedsItsPrograms() {
+        assertThatThrownBy(() -> read(FILE.replace("built-in", "real"))).hasMessageContaining("set KUBEBUILDER_ASSETS");
+    }
+
+    @Test
+    void faultsAreParsedFromTheirText() {
+        var random = new Random(2);
+        for (int i = 0; i < 1000; i++) {
+            List<Fault> faults = random.ints(random.nextInt(3), 0, FaultKind.values().length)
+                    .mapToObj(List.of(FaultKind.values())::get)
+                    .map(kind -> kind == FaultKind.MISSED_EVENTS
+                            ? Fault.missedEvents(random.nextInt(20))
+                            : new Fault(
+                                    kind,
+                                    new Write(random.nextInt(20), "patch", "pods/status", "a" + text(random, "b1-.:*")),
+                                    random.nextInt(1, 12)))
+                    .toList();
+            assertThat(Fault.parse(Fault.format(faults))).isEqualTo(faults);
+        }
+    }
+
+    @Test
+    void globsAgreeWithRegularExpressions() {
+        var random = new Random(3);
+        for (int i = 0; i < 10_000; i++) {
+            String pattern = text(random, "ab*");
+            String text = text(random, "ab");
+            assertThat(Glob.matches(pattern, text))
+                    .as("%s on %s", pattern, text)
+                    .isEqualTo(text.matches(pattern.replace("*", ".*")));
+        }
+    }
+
+    private static String text(Random random, String letters) {
+        return random.ints(random.nextInt(7), 0, letters.length())
+                .mapToObj(at -> letters.substring(at, at + 1))
+                .collect(Collectors.joining());
+    }
+}

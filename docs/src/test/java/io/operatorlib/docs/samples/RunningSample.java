@@ -1,0 +1,128 @@
+package io.operatorlib.docs.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Schedulers;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiRequest.Method;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** A sample application as a process, with a simulated API server of its own. */
+final class RunningSample implements AutoCloseable {
+    /** The longest wait: the start of a framework on a busy machine. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Scheduler scheduler = Schedulers.system();
+    private final ApiServer server = ApiServer.create(scheduler);
+    private final ApiServerHttps https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback());
+    private final Path log;
+    private final Process process;
+
+    /** Runs {@code java} with these arguments in the folder into which the sample was built. */
+    RunningSample(Path folder, String... arguments) throws IOException {
+        log = folder.resolve("run.log");
+        Path kubeconfig = folder.resolve("kubeconfig").toAbsolutePath();
+        https.writeKubeconfig(kubeconfig);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().clear();
+        builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        builder.environment().put("POD_IP", "127.0.0.1");
+        process = builder.start();
+    }
+
+    /** Creates a resource as soon as its CRD is served, and returns its path. */
+    String create(String apiVersion, String kind, String name, String spec) throws Exception {
+        String path = "/apis/" + apiVersion + "/namespaces/default/" + kind.toLowerCase(Locale.ROOT) + "s";
+        awaitObject(path, kind + "List");
+        String object = "{'apiVersion':'%s','kind':'%s','metadata':{'name':'%s'},'spec':%s}"
+                .formatted(apiVersion, kind, name, spec)
+                .replace('\'', '"');
+        assertThat(send(ApiRequest.of(Method.POST, path).withBody("application/json", object)))
+                .contains("creationTimestamp");
+        return path + "/" + name;
+    }
+
+    /** Waits until the JSON at a path of the API server contains a pattern. */
+    MatchResult awaitObject(String path, String pattern) throws Exception {
+        return await(() -> send(ApiRequest.of(Method.GET, path)), pattern);
+    }
+
+    MatchResult awaitLog(String pattern) throws Exception {
+        return await(() -> Files.readString(log), pattern);
+    }
+
+    /** Waits until a page of the application's HTTP server contains a pattern. */
+    void awaitPage(String port, String path, String pattern) throws Exception {
+        var client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(TIMEOUT)
+                .build();
+        await(() -> client.send(request, BodyHandlers.ofString()).body(), pattern);
+    }
+
+    /** Sends SIGTERM, waits for the end, and returns the log. */
+    String stop() throws Exception {
+        assertThat(process.isAlive()).as("runs until it is stopped").isTrue();
+        process.destroy();
+        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as("ends at SIGTERM")
+                .isTrue();
+        String printed = Files.readString(log);
+        assertThat(printed).doesNotContain("NoSuchMethodError", "NoClassDefFoundError", "SLF4J(W)");
+        return printed;
+    }
+
+    private String send(ApiRequest request) {
+        try (var reply = server.as(Caller.ADMIN).send(request)) {
+            return reply.text();
+        }
+    }
+
+    private MatchResult await(Callable<String> source, String pattern) throws Exception {
+        long deadline = scheduler.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            String text = source.call();
+            var matcher = Pattern.compile(pattern).matcher(text);
+            if (matcher.find()) {
+                return matcher;
+            }
+            if (!process.isAlive() || scheduler.nanoTime() - deadline > 0) {
+                throw new AssertionError("no " + pattern + " in " + text + "\n" + log + ":\n" + Files.readString(log));
+            }
+            scheduler.sleep(POLL);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+        https.close();
+    }
+}

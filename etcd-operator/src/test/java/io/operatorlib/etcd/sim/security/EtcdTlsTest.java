@@ -1,0 +1,126 @@
+package io.operatorlib.etcd.sim.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.tls.Certificate;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters with TLS on the model of etcd, in which members connect only where both speak the same. */
+class EtcdTlsTest {
+    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+    private static final String REQUIRED = "{\"clients\": \"Required\"}";
+
+    private static void play(boolean persistent, String tls, Consumer<TestCluster> story) {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = new TestCluster(sim, TestCluster.shippedRole()).withBudgets();
+            cluster.editSpec("tls", tls);
+            if (persistent) {
+                cluster.withStorage().createOnVolumes(3);
+            } else {
+                cluster.create(3);
+            }
+            cluster.converges(3);
+            story.accept(cluster);
+            cluster.isStable();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClusterWithTlsFormsHealsAndResizes(boolean persistent) {
+        play(persistent, REQUIRED, cluster -> {
+            cluster.isChanged("--peer-cert-file");
+            if (!persistent) {
+                cluster.faults().losePod(true);
+                cluster.converges(3);
+            }
+            cluster.resize(5);
+            cluster.converges(5);
+            cluster.resize(1);
+            cluster.converges(1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRunningClusterChangesToTlsAndBack(boolean persistent) {
+        play(persistent, "null", cluster -> {
+            var before = cluster.state().listed();
+            cluster.editSpec("tls", REQUIRED);
+            cluster.isChanged("--listen-peer-urls=https://0.0.0.0:2382\"");
+            if (persistent) {
+                assertThat(cluster.state().listed()).isEqualTo(before);
+            }
+            cluster.editSpec("tls", "null");
+            cluster.isChanged("--listen-peer-urls=http://0.0.0.0:2380\"");
+        });
+    }
+
+    @Test
+    void clientsAreChangedToTlsWhilePlainTextIsAccepted() {
+        play(true, "{\"clients\": \"Optional\"}", cluster -> {
+            cluster.isChanged("--listen-client-urls=http://0.0.0.0:2379,https://0.0.0.0:2379\"");
+            cluster.editSpec("tls", REQUIRED);
+            cluster.isChanged("--listen-client-urls=https://0.0.0.0:2379\"");
+        });
+    }
+
+    /** The members restart one after the other to trust the new authority, and then get certificates from it. */
+    @Test
+    void aClusterWhoseAuthorityWasDeletedGetsAnotherOne() {
+        play(true, REQUIRED, cluster -> {
+            var former = certificates(cluster);
+            cluster.kubernetes().delete(SECRETS + "/db-ca");
+            cluster.eventually(Duration.ofMinutes(2), "all certificates are new", () -> {
+                var now = certificates(cluster);
+                return cluster.isComplete()
+                        && now.size() == former.size()
+                        && now.stream().noneMatch(former::contains);
+            });
+        });
+    }
+
+    /** Members with certificates from different authorities reach each other in plain text only. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClusterChangesFromIssuedCertificatesToNamedSecretsAndBack(boolean persistent) {
+        play(persistent, REQUIRED, cluster -> {
+            var authority = Certificate.authority("ours", Instant.EPOCH, Duration.ofDays(36_500));
+            var certificate = authority.issue(
+                    "db", List.of("*." + TestCluster.NAME + ".default.svc"), Instant.EPOCH, Duration.ofDays(36_500));
+            cluster.kubernetes().create(SECRETS, """
+                    {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "ours"},
+                     "data": {"tls.crt": "%s", "tls.key": "%s", "ca.crt": "%s"}}""".formatted(
+                            base64(certificate.chain()), base64(certificate.key()), base64(authority.chain())));
+            cluster.editSpec("tls", "{\"secrets\": {\"server\": \"ours\", \"client\": \"ours\"}}");
+            cluster.isChanged("\"secretName\":\"ours\"");
+            cluster.isChanged("--listen-peer-urls=https://0.0.0.0:2382\"");
+            cluster.editSpec("tls", "{\"secrets\": null}");
+            cluster.isChanged("\"secretName\":\"" + TestCluster.NAME + "-");
+            cluster.isChanged("--listen-peer-urls=https://0.0.0.0:2382\"");
+        });
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The certificates of the members and of their clients. */
+    private static List<String> certificates(TestCluster cluster) {
+        return cluster.kubernetes().list(SECRETS).stream()
+                .filter(secret -> !TestCluster.name(secret).endsWith("-ca"))
+                .map(secret -> Json.text(secret, "data", "tls.crt"))
+                .toList();
+    }
+}

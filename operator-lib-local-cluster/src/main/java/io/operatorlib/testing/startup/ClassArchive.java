@@ -1,0 +1,139 @@
+package io.operatorlib.testing.startup;
+
+import io.operatorlib.conversion.ConversionServer;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A program that creates a class-data sharing archive for an operator, with which the JVM does not load, parse and verify the
+ * classes at each start.
+ *
+ * <pre>{@code
+ * java io.operatorlib.testing.startup.ClassArchive target/app com.example.WebsiteOperator example.yaml
+ * cd target/app && java @operator.args
+ * }</pre>
+ *
+ * <p>An archive fits only the JVM that made it. In an image with another JVM, {@code java @archive.args} makes it again from the
+ * list of classes, without another training run.
+ */
+public final class ClassArchive {
+    private static final String USAGE = "usage: ClassArchive FOLDER MAIN_CLASS MANIFEST... [--webhook-port PORT]";
+
+    /** The collector is the same when the archive is made and when it is used. */
+    private static final List<String> SHARED = List.of("-XX:+UseSerialGC", "-XX:SharedArchiveFile=operator.jsa");
+
+    /** docs/operations/startup-and-memory.md gives the reason for each. */
+    private static final List<String> SMALL_PROCESS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-Xms12m",
+            "-Xmn4m",
+            "-XX:MinHeapFreeRatio=10",
+            "-XX:MaxHeapFreeRatio=30",
+            "-XX:MaxRAMPercentage=50",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:-UsePerfData");
+
+    private ClassArchive() {}
+
+    /**
+     * Runs the operator once, and writes the archive and the argument files.
+     *
+     * @param arguments a folder with all jars in {@code lib}, the operator's main class, and manifests of resources that it
+     *     reconciles
+     * @throws IllegalArgumentException if an argument is wrong
+     * @throws IllegalStateException if the operator ends or does nothing; the message has its output
+     */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        var operands = new ArrayList<String>();
+        int webhookPort = ConversionServer.PORT;
+        for (var rest = List.of(arguments).iterator(); rest.hasNext(); ) {
+            String argument = rest.next();
+            if (argument.equals("--webhook-port")) {
+                webhookPort = port(rest.hasNext() ? rest.next() : "");
+            } else {
+                operands.add(argument);
+            }
+        }
+        if (operands.size() < 3) {
+            throw new IllegalArgumentException(USAGE);
+        }
+        Path folder = Path.of(operands.get(0));
+        List<String> classPath = List.of("-cp", classPath(folder));
+        List<String> program = concat(classPath, List.of(operands.get(1)));
+        List<Path> manifests =
+                operands.stream().skip(2).map(ClassArchive::manifest).toList();
+
+        List<String> training = List.of(java(), "-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=classes.lst");
+        TrainingRun.run(folder, concat(training, program), manifests, webhookPort);
+        write(
+                folder.resolve("archive.args"),
+                concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
+        write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
+        dump(folder);
+    }
+
+    private static int port(String text) {
+        if (!text.matches("[1-9][0-9]{0,4}")) {
+            throw new IllegalArgumentException("--webhook-port needs a number; " + USAGE);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static Path manifest(String name) {
+        if (!Files.isRegularFile(Path.of(name))) {
+            throw new IllegalArgumentException("there is no file " + name + "; " + USAGE);
+        }
+        return Path.of(name);
+    }
+
+    /** Relative, so that the folder can be moved. Sorted, because the JVM compares the order with that of the archive. */
+    private static String classPath(Path folder) throws IOException {
+        Path lib = folder.resolve("lib");
+        try (Stream<Path> files = Files.isDirectory(lib) ? Files.list(lib) : Stream.empty()) {
+            String jars = files.map(file -> "lib/" + file.getFileName())
+                    .filter(name -> name.endsWith(".jar"))
+                    .sorted()
+                    .collect(Collectors.joining(File.pathSeparator));
+            if (jars.isEmpty()) {
+                throw new IllegalArgumentException("copy the operator's jar and its dependencies to " + lib + " first");
+            }
+            return jars;
+        }
+    }
+
+    private static void write(Path file, List<String> arguments) throws IOException {
+        Files.write(
+                file,
+                concat(SHARED, arguments).stream().map(ClassArchive::quoted).toList());
+    }
+
+    private static String quoted(String argument) {
+        return argument.matches("[^\\s#'\"\\\\]+") ? argument : '"' + argument.replaceAll("[\"\\\\]", "\\\\$0") + '"';
+    }
+
+    private static void dump(Path folder) throws IOException, InterruptedException {
+        Process jvm = new ProcessBuilder(java(), "@archive.args")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (jvm.waitFor() != 0) {
+            throw new IllegalStateException("the JVM could not write the archive:\n" + output);
+        }
+    }
+
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    private static List<String> concat(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

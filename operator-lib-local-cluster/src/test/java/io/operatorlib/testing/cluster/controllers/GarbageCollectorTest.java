@@ -1,0 +1,37 @@
+package io.operatorlib.testing.cluster.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.testing.MissedEvents;
+import io.operatorlib.testing.SimCluster;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GarbageCollectorTest {
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+    private static final List<KindRef> KINDS = List.of(
+            new KindRef("", "v1", "ConfigMap", "configmaps", true), new KindRef("", "v1", "Secret", "secrets", true));
+
+    @Test
+    void anOrphanIsKeptAlthoughItsCachedVersionStillNamesTheDeletedOwner() {
+        var report = MissedEvents.of("orphan", 1, sim -> {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            var owner = cluster.create(MAPS, """
+                    {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "owner", "finalizers": ["orphan"]}}""");
+            cluster.create(SECRETS, """
+                    {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "child", "ownerReferences":
+                      [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": "%s"}]}}""".formatted(Json.uid(owner)));
+            cluster.operator(ports -> new GarbageCollector(ports.kubeApi(), ports.scheduler(), () -> KINDS).run());
+            sim.pass(Duration.ofMinutes(2));
+            cluster.delete(MAPS + "/owner");
+            sim.pass(Duration.ofMinutes(2));
+            assertThat(cluster.get(MAPS + "/owner")).isEmpty();
+            assertThat(cluster.get(SECRETS + "/child")).isPresent();
+        });
+        assertThat(report.orThrow().runs()).isPositive();
+    }
+}

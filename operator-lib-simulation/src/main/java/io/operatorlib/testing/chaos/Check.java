@@ -1,0 +1,104 @@
+package io.operatorlib.testing.chaos;
+
+import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
+import io.operatorlib.testing.internal.Invariants;
+import java.util.List;
+import java.util.function.Function;
+
+/** One check of one scenario: which runs without faults its runs are compared with. Safe for use by several threads. */
+final class Check<W> {
+    /** The differences in one message: more of them rarely have another cause. */
+    private static final int SHOWN = 5;
+
+    private static final String EXCLUDE =
+            "advice: if a difference is intended, exclude it with ChaosScenario.ignoreField or ignoreObjects";
+
+    private final String name;
+    private final ChaosScenario<W> scenario;
+    private final List<FaultFreeRuns<W>> edited;
+    private final List<FaultFreeRuns<W>> fresh;
+
+    /**
+     * @param name selects this check in a replay
+     * @param timings a run must agree with one of the timings in which the operator sees the edits, and also with {@link
+     *     Timing#BEFORE_START} if that is listed
+     */
+    Check(String name, ChaosScenario<W> scenario, List<Timing> timings) {
+        this.name = name;
+        this.scenario = scenario;
+        this.edited = timings.stream()
+                .filter(timing -> timing != Timing.BEFORE_START)
+                .map(timing -> new FaultFreeRuns<>(scenario, timing))
+                .toList();
+        this.fresh = timings.contains(Timing.BEFORE_START)
+                ? List.of(new FaultFreeRuns<>(scenario, Timing.BEFORE_START))
+                : List.of();
+        if (!fresh.isEmpty() && scenario.setup().isEmpty()) {
+            throw new IllegalArgumentException("scenario \"" + scenario + "\" cannot be compared with a fresh start:"
+                    + " create its resources with given or setup, not in the fixture");
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    ChaosScenario<W> scenario() {
+        return scenario;
+    }
+
+    /** Requires the final state of runs without faults, and no more creations; if {@code exact}, no fewer either. */
+    void requireAsWithoutFaults(EndState end, List<String> edits, boolean exact) {
+        require(
+                Invariants.SAME_STATE,
+                "the final state differs from runs without faults",
+                differences(edited, edits, end::differences));
+        require(
+                Invariants.SAME_CREATIONS,
+                (exact ? "another number of objects was" : "more objects were")
+                        + " created than in runs without faults",
+                differences(edited, edits, exact ? end::createdOtherwise : end::createdTooMany));
+    }
+
+    /** Requires the final state of a fresh start, if this check has one. */
+    void requireAsFresh(EndState end, List<String> edits) {
+        require(
+                Invariants.SAME_AS_FRESH,
+                "the final state differs from a fresh start with the final spec",
+                differences(fresh, edits, end::differences));
+    }
+
+    /** The first difference of a run that did not finish; empty if none is known. */
+    String firstDifference(EndState now, List<String> edits) {
+        try {
+            return differences(edited.isEmpty() ? fresh : edited, edits, now::differences).stream()
+                    .findFirst()
+                    .orElse("");
+        } catch (RuntimeException | AssertionError e) {
+            return ""; // the scenario fails without faults, too
+        }
+    }
+
+    /** The differences from the last reference; none if the run agrees with any, which saves running those after it. */
+    private List<String> differences(
+            List<FaultFreeRuns<W>> references, List<String> edits, Function<List<EndState>, List<String>> comparison) {
+        List<String> differences = List.of();
+        for (var reference : references) {
+            differences = reference.differences(edits, comparison);
+            if (differences.isEmpty()) {
+                break;
+            }
+        }
+        return differences;
+    }
+
+    private static void require(String invariant, String summary, List<String> differences) {
+        if (!differences.isEmpty()) {
+            String shown =
+                    String.join("\nalso: ", differences.stream().limit(SHOWN).toList());
+            String more = differences.size() > SHOWN ? "\nand " + (differences.size() - SHOWN) + " more" : "";
+            throw new SimulationFailure(invariant, summary + ": " + shown + more + "\n" + EXCLUDE, null);
+        }
+    }
+}

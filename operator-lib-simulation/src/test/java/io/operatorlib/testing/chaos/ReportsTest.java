@@ -1,0 +1,151 @@
+package io.operatorlib.testing.chaos;
+
+import static io.operatorlib.testing.chaos.Shops.failureOf;
+import static io.operatorlib.testing.chaos.Shops.withPage;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.chaos.Shops.Status;
+import io.operatorlib.testing.internal.InjectionRuns;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+
+/** What failures say, what their replay options do, and what is logged. */
+@Isolated("sets system properties")
+class ReportsTest {
+    private static final String LOG = "operatorlib.sim.log";
+
+    @AfterEach
+    void clearOptions() {
+        List.of(Chaos.REPLAY, Chaos.SCHEDULE, InjectionRuns.REPLAY, LOG).forEach(System::clearProperty);
+    }
+
+    private static void useSchedule(Path folder, String text) throws IOException {
+        System.setProperty(
+                Chaos.SCHEDULE, Files.writeString(folder.resolve("given"), text).toString());
+    }
+
+    @Test
+    void theReplayOptionsOfAFailureAffectItsScenarioAndCheckOnly(@TempDir Path folder) {
+        var chaos = Chaos.of(2).faults(0).into(folder.resolve("my project"));
+        var bug = EditBugsTest.afterAnyEdit().get(0);
+        String report = failureOf(() -> chaos.freshStarts(bug.scenario(false)));
+        Pattern.compile("-D(operatorlib\\S+)='([^']*)'")
+                .matcher(report)
+                .results()
+                .forEach(option -> System.setProperty(option.group(1), option.group(2)));
+
+        assertThat(failureOf(() -> chaos.freshStarts(bug.scenario(false)))).contains(bug.report());
+        assertThat(chaos.freshStarts(bug.scenario(true)).seeds()).isEqualTo(1);
+        assertThat(chaos.play(bug.scenario(true)).times()).containsKey("light");
+        assertThat(chaos.play(BuggyOperator.SOUND.scenario()).seeds()).isEqualTo(2);
+    }
+
+    @Test
+    void aMalformedReplayOptionFailsTheTest(@TempDir Path folder) {
+        System.setProperty(Chaos.SCHEDULE, folder.resolve("missing").toString());
+        assertThatThrownBy(() -> Chaos.of(1).play(Shops.sound("shop")))
+                .hasMessageContaining("cannot read the schedule");
+        System.setProperty(Chaos.REPLAY, "17");
+        assertThatThrownBy(() -> Chaos.of(1).play(Shops.sound("shop"))).hasMessageContaining("scenario/seed");
+    }
+
+    @Test
+    void aCrashPointNamesTheObject() {
+        assertThat(failureOf(() -> Chaos.of(1)
+                        .crashPoints(BuggyOperator.TAKES_FOR_GRANTED.scenario())
+                        .orThrow()))
+                .contains("configmaps default/kitchen-window is missing");
+    }
+
+    @Test
+    void aFailureWithoutFaultsNamesTheResourceAndTheException() {
+        var refused = Shops.scenario("Ann's shop", seen -> {
+            throw new UncheckedIOException(new IOException("quota exceeded"));
+        });
+        assertThat(failureOf(() -> Chaos.of(1).crashPoints(refused)))
+                .contains("'Ann'\\''s shop/1/0'", "Shop default/books [", "quota exceeded")
+                .doesNotContain("network client");
+    }
+
+    @Test
+    void manyStepsDoNotPushTheReplayCommandDown(@TempDir Path folder) throws IOException {
+        useSchedule(
+                folder,
+                Stream.of(1, 2, 3, 4, 5, 6)
+                        .map(i -> i + "0 0 0 light\n" + i + "5 0 0 dark without cache\n")
+                        .reduce("", String::concat));
+        var limited = Shops.sound("limited")
+                .invariant(
+                        "few generations",
+                        cluster -> cluster.get(Shops.BOOKS)
+                                .filter(shop -> Json.number(0, shop, "metadata", "generation") > 12)
+                                .isEmpty());
+        assertThat(failureOf(() -> Chaos.of(1).into(folder).play(limited)))
+                .contains("and 9 more", "patch shops default/books by user");
+    }
+
+    @Test
+    void anEditThatWaitsForTheOperatorDuringAFaultIsRefusedWithAdvice(@TempDir Path folder) throws IOException {
+        useSchedule(folder, "10 20 0 cut off\n15 0 0 patient");
+        var patient = Shops.sound("shop")
+                .fault(Fault.once("patient", Fault.Kind.CONFIGURATION, (sim, cluster, choice) -> {
+                    cluster.patch(Shops.BOOKS, "{\"spec\": {\"theme\": \"calm\"}}");
+                    sim.eventually(Duration.ofMinutes(5), "done", () -> Shops.hasTheme(cluster));
+                }));
+        assertThat(failureOf(() -> Chaos.of(1).into(folder).play(patient)))
+                .contains("\"patient\" waits for the operator, but [cut off] cannot end");
+    }
+
+    @Test
+    void stateThatRunsShareIsPointedOutAndEveryRunIsCleanedUp(@TempDir Path folder) {
+        var begun = new AtomicInteger();
+        var cleaned = new AtomicInteger();
+        var sharing = Shops.sound("sharing")
+                .setup((sim, cluster, choice) ->
+                        assertThat(begun.incrementAndGet()).isGreaterThan(1))
+                .cleanup(cluster -> cleaned.incrementAndGet());
+        assertThat(failureOf(() -> Chaos.of(1).faults(0).edits(0).into(folder).play(sharing)))
+                .contains("seed 1: Expecting", "the same seed gave another result");
+        assertThat(cleaned).hasValue(begun.get());
+    }
+
+    @Test
+    void simulatedOperatorsLogOnlyIfAsked() {
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        var logger = (Logger) LoggerFactory.getLogger(ReportsTest.class);
+        logger.setLevel(Level.INFO);
+        logger.setAdditive(false);
+        logger.addAppender(log);
+        var talkative = Shops.scenario("talkative", seen -> {
+            logger.error("operator");
+            return withPage(seen, Status.NONE);
+        });
+        Chaos.of(1).play(talkative);
+        Chaos.of(1).every(100).crashPoints(talkative).orThrow();
+        logger.info("test");
+        assertThat(log.list).extracting(ILoggingEvent::getMessage).containsExactly("test");
+
+        System.setProperty(LOG, "true");
+        Chaos.of(1).play(talkative);
+        assertThat(log.list).extracting(ILoggingEvent::getMessage).contains("operator");
+    }
+}

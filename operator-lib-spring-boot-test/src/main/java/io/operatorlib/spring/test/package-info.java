@@ -1,0 +1,5 @@
+/** Tests the operator of a Spring Boot application in a simulated cluster. */
+@NullMarked
+package io.operatorlib.spring.test;
+
+import org.jspecify.annotations.NullMarked;

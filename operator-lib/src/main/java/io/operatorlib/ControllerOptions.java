@@ -1,0 +1,108 @@
+package io.operatorlib;
+
+import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.engine.EngineSettings;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.queue.Backoff;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Further settings for the controllers of one kind. An immutable value: each method returns a new one.
+ *
+ * <pre>{@code
+ * operator.options(ControllerOptions.of(SITE)
+ *         .retryDelays(Duration.ofSeconds(5), Duration.ofMinutes(10))
+ *         .actionsMay(V1Secret.class, "get"))
+ * }</pre>
+ */
+public final class ControllerOptions {
+    /** With a shorter delay, a resource that always fails would keep a worker busy. */
+    private static final Duration SHORTEST_DELAY = Duration.ofMillis(1);
+
+    /** A longer delay amounts to giving up, and is probably a mistake in the unit. */
+    private static final Duration LONGEST_DELAY = Duration.ofDays(1);
+
+    private static final List<String> VERBS = List.of("get", "list", "create", "patch", "delete");
+
+    private final KindRef kind;
+    private final EngineSettings.Loop loop;
+    private final List<Access> accesses;
+
+    private record Access(KindRef kind, List<String> verbs) {}
+
+    private ControllerOptions(KindRef kind, EngineSettings.Loop loop, List<Access> accesses) {
+        this.kind = kind;
+        this.loop = loop;
+        this.accesses = accesses;
+    }
+
+    /** The default options for the controllers of this kind. */
+    public static ControllerOptions of(Kind<?, ?> kind) {
+        return new ControllerOptions(KindRef.of(kind), EngineSettings.Loop.DEFAULT, List.of());
+    }
+
+    /**
+     * Sets the delay after a failed reconcile. It doubles with each failure of a resource in a row; by default from 50 ms
+     * to one minute. A change of something observed starts the next attempt earlier.
+     *
+     * @throws IllegalArgumentException unless 1 ms ≤ first ≤ longest ≤ 1 day
+     */
+    public ControllerOptions retryDelays(Duration first, Duration longest) {
+        if (first.compareTo(SHORTEST_DELAY) < 0
+                || first.compareTo(longest) > 0
+                || longest.compareTo(LONGEST_DELAY) > 0) {
+            throw new IllegalArgumentException(
+                    "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
+        }
+        return new ControllerOptions(
+                kind, new EngineSettings.Loop(new Backoff(first, longest), loop.sources()), accesses);
+    }
+
+    /**
+     * Adds a source of events from outside Kubernetes. It runs while this replica leads, if the operator is
+     * {@link Operator#run run} or {@link Operator#serve served}.
+     */
+    public ControllerOptions eventSource(EventSource source) {
+        var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
+        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), sources), accesses);
+    }
+
+    /**
+     * Declares what actions do with a built-in kind through their {@link ActionClient}, for the RBAC manifests and the
+     * check of permissions at startup.
+     *
+     * @param verbs names of the client's methods, which are also the verbs of RBAC
+     */
+    public ControllerOptions actionsMay(Class<? extends KubernetesObject> type, String... verbs) {
+        return with(new Access(BuiltInKinds.of(type), List.of(verbs)));
+    }
+
+    /** As {@link #actionsMay(Class, String...)}, for any kind. */
+    public ControllerOptions actionsMay(ObjectKind<?> type, String... verbs) {
+        return with(new Access(KindRef.of(type), List.of(verbs)));
+    }
+
+    private ControllerOptions with(Access access) {
+        if (access.verbs().isEmpty() || !VERBS.containsAll(access.verbs())) {
+            throw new IllegalArgumentException("name one or more of the verbs " + VERBS + ", not " + access.verbs());
+        }
+        return new ControllerOptions(
+                kind, loop, Stream.concat(accesses.stream(), Stream.of(access)).toList());
+    }
+
+    KindRef kind() {
+        return kind;
+    }
+
+    EngineSettings.Loop loop() {
+        return loop;
+    }
+
+    void addPermissions(RequiredPermissions permissions) {
+        accesses.forEach(access -> permissions.require(access.kind(), "", access.verbs()));
+    }
+}

@@ -1,0 +1,164 @@
+package io.operatorlib;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.internal.ServedOperator;
+import io.operatorlib.internal.access.RbacManifests;
+import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.engine.CrdRegistration;
+import io.operatorlib.internal.engine.ElectedEngine;
+import io.operatorlib.internal.engine.Engine;
+import io.operatorlib.internal.engine.EngineSettings;
+import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.leader.PodEnvironment;
+import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionRules;
+import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.leader.Leadership;
+import io.operatorlib.spi.Tracing;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What an {@link Operator} consists of, and how that is put together. No field changes once an operator has the parts. */
+final class OperatorParts {
+    static final int NO_HTTP = -1;
+
+    final String name;
+    List<Crd> crds = List.of();
+    CrdPolicy policy = CrdPolicy.APPLY;
+    List<Controller<?, ?>> controllers = List.of();
+    List<ControllerOptions> options = List.of();
+    List<String> namespaces = List.of();
+    Map<String, String> namespaceLabels = Map.of();
+    int port = Operator.HTTP_PORT;
+
+    @Nullable
+    LeaderElection election;
+
+    Tracing tracing = Tracing.NONE;
+    Optional<ConversionServer> conversion = Optional.empty();
+    List<AdmissionWebhook<?>> admission = List.of();
+    List<MeterBinder> metrics = List.of();
+
+    OperatorParts(String name) {
+        this.name = name;
+    }
+
+    OperatorParts copy() {
+        var copy = new OperatorParts(name);
+        copy.crds = crds;
+        copy.policy = policy;
+        copy.controllers = controllers;
+        copy.options = options;
+        copy.namespaces = namespaces;
+        copy.namespaceLabels = namespaceLabels;
+        copy.port = port;
+        copy.election = election;
+        copy.tracing = tracing;
+        copy.conversion = conversion;
+        copy.admission = admission;
+        copy.metrics = metrics;
+
+        return copy;
+    }
+
+    String rbacManifests() {
+        RequiredPermissions needed =
+                election == null ? permissions() : permissions().electing(election.name());
+        conversion.ifPresent(needed::converting);
+        return new RbacManifests(needed, name, namespaces).yaml();
+    }
+
+    String crdManifests() {
+        var here = conversion.map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
+        return crds.stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
+    }
+
+    /** The CRD with its reference to the webhook, without certificates. */
+    private static Crd declared(Optional<ConversionServer> webhook, Crd crd) {
+        return webhook.map(server -> ConversionWebhookManager.declared(server, crd))
+                .orElse(crd);
+    }
+
+    private RequiredPermissions permissions() {
+        var permissions = RequiredPermissions.of(crds, policy, controllers);
+        options.forEach(each -> each.addPermissions(permissions));
+        if (!namespaceLabels.isEmpty()) {
+            permissions.require(SelectedNamespaces.KIND, "", List.of("list", "watch"));
+        }
+        if (!admission.isEmpty()) {
+            for (AdmissionPhase phase : AdmissionPhase.values()) {
+                permissions.require(phase.kind(), name, List.of("get", "create", "patch"));
+            }
+        }
+        return permissions;
+    }
+
+    RunningOperator serve(OperatorEnvironment environment) {
+        if (!admission.isEmpty() && conversion.isEmpty()) {
+            throw new IllegalStateException(
+                    "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name
+                            + "\"))");
+        }
+        EngineSettings settings = engineSettings(); // throws before anything has started
+        LeaderElection here = election == null ? null : PodEnvironment.fill(election);
+        String pod = System.getenv().getOrDefault("POD_IP", "");
+        int open = Math.max(port, 0);
+        return ServedOperator.start(
+                (same, preparation) -> start(settings, here, same, preparation),
+                new ServedOperator.Settings(
+                        pod.isEmpty() ? new InetSocketAddress(open) : new InetSocketAddress(pod, open),
+                        port != NO_HTTP,
+                        permissions(),
+                        namespaces,
+                        conversion.map(PodEnvironment::fill),
+                        new AdmissionRules(name, admission, namespaces, namespaceLabels),
+                        crds),
+                environment);
+    }
+
+    RunningOperator start(OperatorEnvironment environment) {
+        // this method runs no webhook server, but the CRDs must still refer to one
+        return start(engineSettings().withoutSources(), election, environment, crd -> declared(conversion, crd));
+    }
+
+    private RunningOperator start(
+            EngineSettings settings,
+            @Nullable LeaderElection by,
+            OperatorEnvironment environment,
+            CrdRegistration.Preparation preparation) {
+        metrics.forEach(binder -> binder.bindTo(environment.meterRegistry()));
+        Supplier<Engine> engines = () -> new Engine(
+                name, controllers, settings, new CrdRegistration(crds, name, policy, preparation), environment);
+        return by == null
+                ? engines.get().start().lead(Leadership.uncontested())
+                : new ElectedEngine(by, engines, environment);
+    }
+
+    EngineSettings engineSettings() {
+        var loops = new HashMap<KindRef, EngineSettings.Loop>();
+        for (ControllerOptions each : options) {
+            if (controllers.stream()
+                    .noneMatch(controller -> KindRef.of(controller.kind()).equals(each.kind()))) {
+                throw new IllegalStateException(
+                        name + " has options for " + each.kind() + ", but no controller: add .controller(...)");
+            }
+            if (loops.put(each.kind(), each.loop()) != null) {
+                throw new IllegalStateException(
+                        name + " has two ControllerOptions for " + each.kind() + ": combine them");
+            }
+        }
+        return new EngineSettings(namespaces, namespaceLabels, loops);
+    }
+}

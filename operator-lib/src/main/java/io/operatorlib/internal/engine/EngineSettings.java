@@ -1,0 +1,34 @@
+package io.operatorlib.internal.engine;
+
+import io.operatorlib.EventSource;
+import io.operatorlib.Kind;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.queue.Backoff;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of an engine that its controllers do not contain.
+ *
+ * @param namespaces the namespaces to watch; none means all
+ * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
+ * @param loops the settings of controllers, by their kind
+ */
+public record EngineSettings(List<String> namespaces, Map<String, String> namespaceLabels, Map<KindRef, Loop> loops) {
+    /** The settings of the controllers of one kind. */
+    public record Loop(Backoff backoff, List<EventSource> sources) {
+        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of());
+    }
+
+    /** The same without event sources, whose threads would block a simulation. */
+    public EngineSettings withoutSources() {
+        var quiet = new HashMap<>(loops);
+        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of()));
+        return new EngineSettings(namespaces, namespaceLabels, quiet);
+    }
+
+    Loop of(Kind<?, ?> kind) {
+        return loops.getOrDefault(KindRef.of(kind), Loop.DEFAULT);
+    }
+}

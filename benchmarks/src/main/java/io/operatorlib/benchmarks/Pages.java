@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** The user: makes pages, changes them, and sees what becomes of it. */
+/** The benchmark's user: creates pages, changes them, and watches the results. */
 final class Pages implements AutoCloseable {
     private static final KindRef PAGES = KindRef.of(Ours.PAGE);
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
@@ -38,7 +38,7 @@ final class Pages implements AutoCloseable {
     private final int count;
     private final Informer pages;
     private final Informer maps;
-    private final Map<String, String> texts = new ConcurrentHashMap<>(); // of the statuses
+    private final Map<String, String> texts = new ConcurrentHashMap<>(); // the text in each page's status
     private final AtomicInteger ready = new AtomicInteger();
     private volatile String wanted = "v1";
     private volatile String awaited = "";
@@ -120,7 +120,7 @@ final class Pages implements AutoCloseable {
         inParallel(i -> change(i, text));
     }
 
-    /** Waits until every page's status says what was wished for, and tells whether it came to that. */
+    /** Waits until every page's status has the desired text. Returns false after the timeout. */
     boolean awaitReady() throws InterruptedException {
         long end = scheduler.nanoTime() + PATIENCE.toNanos();
         while (ready.get() < count) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * hint.
  */
 public final class Agents {
-    /** Longer than any grace period: the kubelet kills the process before. */
+    /** Longer than any grace period: the kubelet kills the process first. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(10);
 
     private final AgentClient client;
@@ -75,7 +75,7 @@ public final class Agents {
         }
     }
 
-    // the two names call each other, so one of them needs a body
+    // The default methods for the two names call each other, so the agent must override one of them.
     private static void check(Agent agent, String name, String former) {
         boolean implemented = Stream.of(agent.getClass().getMethods())
                 .filter(method -> method.getParameterCount() == 0)

@@ -109,7 +109,7 @@ public final class Conversion<S, T> {
         return hub;
     }
 
-    /** The versions that are not the hub, in the order in which they were named. */
+    /** The versions that are not the hub, in the order in which they were added. */
     public List<Kind<?, ?>> spokes() {
         return spokes.stream().<Kind<?, ?>>map(Spoke::kind).toList();
     }

@@ -2,16 +2,16 @@ package io.operatorlib.conversion;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when an object cannot be converted: it says which object and which field, and nothing was converted. */
+/** Thrown when an object cannot be converted. The message names the object and the field. Nothing was converted. */
 public final class ConversionException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String field;
 
     /**
-     * For a converter that meets a value which it cannot express.
+     * An exception for a conversion function that gets a value which it cannot express.
      *
-     * @param field from the object's root, for example {@code spec.pages[2].text}
+     * @param field the path from the object's root, for example {@code spec.pages[2].text}
      */
     public ConversionException(String field, String problem) {
         this(field, field.isEmpty() ? problem : field + ": " + problem, null);
@@ -22,7 +22,7 @@ public final class ConversionException extends RuntimeException {
         this.field = field;
     }
 
-    /** The field, from the object's root; empty where it is the object as a whole. */
+    /** The path of the field from the object's root; empty if the problem concerns the whole object. */
     public String field() {
         return field;
     }

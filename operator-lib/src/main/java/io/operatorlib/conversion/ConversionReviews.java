@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers the API server's ConversionReviews ({@code apiextensions.k8s.io/v1}). All objects of a review are converted,
- * or none: then the answer names the first that could not be, and the field. Safe for use by many threads.
+ * Answers the API server's ConversionReviews ({@code apiextensions.k8s.io/v1}). Either all objects of a review are
+ * converted, or none. A failure names the first object that could not be converted, and the field. Safe for use by many
+ * threads.
  */
 public final class ConversionReviews {
-    /** An annotation of an object that is only there to see whether it is converted: it says so afterwards. */
+    /** The annotation of a probe object, which tests the webhook. A conversion sets it to {@link #CONVERTED}. */
     public static final String PROBE = "operatorlib.io/conversion-probe";
 
-    /** What a {@link #PROBE} says when it was converted. */
+    /** The value of {@link #PROBE} after a conversion. */
     public static final String CONVERTED = "converted";
 
     private static final String API_VERSION = "apiextensions.k8s.io/v1";
@@ -28,7 +29,7 @@ public final class ConversionReviews {
 
     private ConversionReviews() {}
 
-    /** Answers for these kinds. */
+    /** Creates a handler for the reviews of these kinds. */
     public static ConversionReviews of(List<Conversion<?, ?>> conversions) {
         var reviews = new ConversionReviews();
         for (Conversion<?, ?> conversion : conversions) {
@@ -43,7 +44,7 @@ public final class ConversionReviews {
     /**
      * Answers one review.
      *
-     * @throws IllegalArgumentException if it is not a review, which to answer would make no sense
+     * @throws IllegalArgumentException if the text is not a review, so that no answer is possible
      */
     public String answer(String review) {
         JsonObject request = request(review);

@@ -10,15 +10,15 @@ import java.util.Set;
 /**
  * Converts objects of one kind between its versions.
  *
- * <p><b>Flow.</b> spoke → hub → spoke. Each step runs the author's function and then looks whether its result leads
- * back: where it does not, the original is kept beside it. Where something is kept, {@link Merge} carries over to it
- * what was changed since.
+ * <p><b>Flow.</b> spoke → hub → spoke. Each step runs the user's function and checks whether the result converts back
+ * to the original. If it does not, the original is preserved in an annotation. If an object has preserved data,
+ * {@link Merge} applies the later changes to that data.
  *
- * <p><b>Guarantees.</b> An object that goes to another version and comes back unchanged is what it was. Of the metadata
- * only the annotation that keeps changes. Nothing depends on anything but the object.
+ * <p><b>Guarantees.</b> A round trip through another version without a change returns the original object. In the
+ * metadata, only the annotation with the preserved data changes. The result depends only on the object.
  *
- * <p><b>Limits.</b> What is kept is found again only where a client leaves that annotation alone, as patches and
- * read-modify-write do. A client that replaces an object by one without it has deleted what was kept.
+ * <p><b>Limits.</b> Preserved data survives only if clients keep the annotation, as patches and read-modify-write do. A
+ * client that replaces an object by one without the annotation deletes the preserved data.
  */
 final class Converter {
     private static final Set<String> NOT_BODY = Set.of("apiVersion", "kind", "metadata");
@@ -35,11 +35,11 @@ final class Converter {
         this.annotation = annotation;
     }
 
-    /** An object without kind and metadata, and what is kept beside it. */
+    /** An object without kind and metadata, and its preserved data. */
     private record State(JsonObject body, Kept kept) {}
 
     /**
-     * An object in another version.
+     * Converts an object to another version.
      *
      * @param apiVersion group and version
      */
@@ -108,13 +108,13 @@ final class Converter {
                 }
                 whole = Merge.objects(hubShape, base, spoke.toHub().apply(shown), plain);
             } catch (ConversionException e) {
-                whole = plain; // not what this conversion had kept: somebody else wrote it
+                whole = plain; // the preserved data does not convert: another client wrote the annotation
             }
         }
         return new State(whole, noted(spoke, whole, written.body(), others));
     }
 
-    /** Keeps what was written, unless the hub leads back to it. */
+    /** Preserves the written body, unless the hub's body converts back to it. */
     private static Kept noted(Spoke spoke, JsonObject whole, JsonObject written, Kept others) {
         return leadsBack(spoke, whole, written)
                 ? others.without(spoke.version())
@@ -147,7 +147,7 @@ final class Converter {
         }
     }
 
-    /** What a client of a spoke sees of the hub: what the hub says, on what was once written in that version. */
+    /** The body that a client of a spoke sees: the hub's content, merged into what was last written in that version. */
     private JsonObject shown(Spoke spoke, JsonObject whole, Kept kept) {
         JsonObject plain = spoke.fromHub().apply(whole);
         JsonObject once = kept.bodies().get(spoke.version());
@@ -158,7 +158,7 @@ final class Converter {
             return Merge.objects(
                     spoke.shape(), once, spoke.fromHub().apply(spoke.toHub().apply(once)), plain);
         } catch (ConversionException e) {
-            return plain; // not what this conversion had kept: somebody else wrote it
+            return plain; // the preserved data does not convert: another client wrote the annotation
         }
     }
 }

@@ -9,20 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 
 /**
- * What an object is in versions other than its own, where that cannot be told from the object itself; it travels in an
- * annotation, which is all of the metadata that a conversion may change.
+ * The content of an object in other versions, as far as it cannot be derived from the object itself. It is stored in an
+ * annotation, because a conversion may not change other metadata for this purpose.
  *
  * @param bodies objects without kind and metadata, by version
  */
 record Kept(TreeMap<String, JsonObject> bodies) {
-    /** What Kubernetes allows all annotations of an object together. */
+    /** The limit of Kubernetes for the total size of an object's annotations. */
     private static final int LARGEST = 256 * 1024;
 
     static Kept none() {
         return new Kept(new TreeMap<>());
     }
 
-    /** Reads it; what somebody else has written there counts as nothing. */
+    /** Reads the annotation. Content in another format, which another client wrote, is ignored. */
     static Kept read(JsonObject object, String annotation) {
         var bodies = new TreeMap<String, JsonObject>();
         String text = Json.text(object, "metadata", "annotations", annotation);
@@ -58,7 +58,7 @@ record Kept(TreeMap<String, JsonObject> bodies) {
                         .allMatch(entry -> Json.equal(entry.getValue(), other.bodies.get(entry.getKey())));
     }
 
-    /** Writes it into metadata that is the caller's own; nothing to keep is no annotation. */
+    /** Writes the annotation into metadata that the caller owns. Removes it if there is nothing to preserve. */
     void write(JsonObject metadata, String annotation) {
         JsonObject annotations = Json.object(metadata, "annotations");
         if (bodies.isEmpty()) {

@@ -13,28 +13,28 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a client did to the part of an object that it saw over to the whole object.
+ * A three-way merge, which applies a client's changes to a partial view of an object to the whole object.
  *
- * <p><b>Flow.</b> Three values are walked side by side: the whole ({@code base}), what the client was shown of it
- * ({@code shown}) and what the client wrote ({@code written}), all in the whole's terms.
+ * <p><b>Flow.</b> Three values are traversed together: the whole object ({@code base}), the part that the client saw
+ * ({@code shown}) and what the client wrote ({@code written}). All three are in the version of the whole object.
  *
  * <p><b>Guarantees.</b>
  *
  * <ul>
- *   <li>What is written as it was shown stays as it is in the whole.
- *   <li>What the client changed, wins; what it added, is there; what it deleted, is gone.
- *   <li>What it was not shown stays: also beside what it changed, and when all that it saw of an object is deleted,
- *       unless what is left lacks a member that the schema requires there. Then the thing itself was deleted.
- *   <li>A list whose schema names keys is walked entry by entry: an entry that was deleted goes with all of it, one that
- *       was not shown keeps its place behind the one before it. Any other list is one value.
+ *   <li>A field that the client wrote back unchanged keeps its value from {@code base}.
+ *   <li>The client's changes, additions and deletions are applied.
+ *   <li>A field that the client did not see is kept, even if the client changed its siblings or deleted all of them.
+ *       The exception is a remainder that lacks a required member: then the enclosing object counts as deleted.
+ *   <li>A list with keys in its schema is merged entry by entry. A deleted entry is removed with all its fields. An
+ *       entry that the client did not see keeps its place after its predecessor. Any other list is atomic.
  * </ul>
  *
- * <p><b>Limits.</b> A list with a key missing or twice is one value.
+ * <p><b>Limits.</b> A list with a missing or duplicate key is atomic.
  */
 final class Merge {
     private Merge() {}
 
-    /** What the whole becomes. */
+    /** Returns the merged object. */
     static JsonObject objects(Shape shape, JsonObject base, JsonObject shown, JsonObject written) {
         return members(shape, base, shown, written);
     }
@@ -82,14 +82,14 @@ final class Merge {
         return merged;
     }
 
-    /** What is left of an object of which all that was shown is deleted. */
+    /** The remainder of an object after the client has deleted all members that it saw. */
     private static @Nullable JsonObject left(Shape shape, JsonObject base, JsonObject shown) {
         JsonObject left = members(shape, base, shown, new JsonObject());
         boolean itself = shape.required().stream().anyMatch(name -> base.has(name) && !left.has(name));
         return left.isEmpty() || itself ? null : left;
     }
 
-    /** The entries of a list with keys; null where it is one value. */
+    /** Merges the entries of a list with keys. Returns null if the list is atomic. */
     private static @Nullable JsonArray entries(Shape shape, JsonArray base, JsonArray shown, JsonArray written) {
         List<String> keys = shape.keys();
         if (keys.isEmpty()) {
@@ -122,7 +122,7 @@ final class Merge {
         return merged;
     }
 
-    /** A list's entries by their keys, in their order; null where a key is missing or there twice. */
+    /** A list's entries by their keys, in their order; null if a key is missing or duplicate. */
     private static @Nullable Map<String, JsonObject> byKey(List<String> keys, JsonArray list) {
         var entries = new LinkedHashMap<String, JsonObject>();
         for (JsonElement entry : list) {

@@ -9,19 +9,19 @@ import io.operatorlib.internal.json.Json;
 import java.util.List;
 
 /**
- * What the schema says of one place in an object.
+ * The schema of one place in an object.
  *
- * @param schema empty where it says nothing
+ * @param schema empty if the place has no schema
  */
 record Shape(JsonObject schema) {
     private static final Shape UNKNOWN = new Shape(new JsonObject());
 
-    /** The shape of a whole object at the hub's version. */
+    /** The schema of a whole object at the hub's version. */
     static Shape ofHub(Kind<?, ?> kind) {
         return of(Crd.hub(kind), 0);
     }
 
-    /** The shape of a whole object at another version. */
+    /** The schema of a whole object at another version. */
     static Shape ofSpoke(Kind<?, ?> hub, Kind<?, ?> kind) {
         return of(Crd.hub(hub).spoke(CrdVersion.of(kind)), 1);
     }
@@ -47,7 +47,7 @@ record Shape(JsonObject schema) {
         return Json.at(schema, name) instanceof JsonObject inner ? new Shape(inner) : UNKNOWN;
     }
 
-    /** The members that tell a list's entries apart; none where the list is one value. */
+    /** The key fields of a list's entries; empty if the list is atomic. */
     List<String> keys() {
         return texts("x-kubernetes-list-map-keys");
     }

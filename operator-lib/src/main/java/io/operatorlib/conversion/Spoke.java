@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A version that is not the hub, with the way to the hub and back. The functions work on an object without its kind and
- * its metadata.
+ * A version that is not the hub, with its conversion functions to the hub and back. The functions work on an object
+ * without its kind and its metadata.
  */
 record Spoke(Kind<?, ?> kind, Shape shape, UnaryOperator<JsonObject> toHub, UnaryOperator<JsonObject> fromHub) {
 
@@ -21,13 +21,13 @@ record Spoke(Kind<?, ?> kind, Shape shape, UnaryOperator<JsonObject> toHub, Unar
         return kind.version();
     }
 
-    /** A function on trees of Java's own types. */
+    /** Adapts a function on maps, lists and plain Java values. */
     static UnaryOperator<JsonObject> tree(UnaryOperator<Map<String, Object>> function) {
         return body -> guarded(() -> Trees.object(function.apply(Trees.map(body))));
     }
 
-    /** A function on one typed member of an object; all others pass, and so does an object without that member. */
-    @SuppressWarnings("unchecked") // a kind's types are those that its functions were given with
+    /** Adapts a function on one typed member. Other members, and objects without that member, pass unchanged. */
+    @SuppressWarnings("unchecked") // the functions were declared with the types of the kind
     static <A, B> UnaryOperator<JsonObject> member(String name, Codec codec, Type type, Function<A, B> function) {
         return body -> {
             JsonElement value = Json.at(body, name);
@@ -38,7 +38,7 @@ record Spoke(Kind<?, ?> kind, Shape shape, UnaryOperator<JsonObject> toHub, Unar
         };
     }
 
-    /** A shallow copy with another member: thousands of objects are in one review. */
+    /** A copy with one member replaced. It is shallow, because one review can have thousands of objects. */
     private static JsonObject with(JsonObject body, String name, JsonElement value) {
         var copy = new JsonObject();
         body.entrySet().forEach(member -> copy.add(member.getKey(), member.getValue()));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON as Java's own maps, lists, texts, numbers and truth values, for converters that work on trees; and back. */
+/** Converts between JSON and Java's maps, lists, strings, numbers and booleans, for untyped conversion functions. */
 final class Trees {
     private Trees() {}
 

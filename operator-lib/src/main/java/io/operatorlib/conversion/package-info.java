@@ -1,6 +1,7 @@
 /**
- * Conversion: one resource in each version of its kind. One version is the hub, every other a spoke with two plain
- * functions to the hub and back; what a version cannot express is kept beside it, and comes back.
+ * Conversion of a resource between the versions of its kind. One version is the hub. Every other one is a spoke, with
+ * two plain functions to the hub and back. Fields that a version cannot express are preserved in an annotation, and
+ * restored by the conversion back.
  */
 @NullMarked
 package io.operatorlib.conversion;

@@ -39,7 +39,7 @@ public record ConversionWebhook(Address at, String authorities) {
         return new ConversionWebhook(at, pem);
     }
 
-    /** The definition's {@code spec.conversion}. */
+    /** The value of the CRD's {@code spec.conversion}. */
     JsonObject tree() {
         var client = new JsonObject();
         if (at instanceof AtService service) {

@@ -35,7 +35,7 @@ public final class Crd {
     /** The manifest, once it has been derived from the types: that takes some milliseconds. */
     private volatile @Nullable JsonObject tree;
 
-    /** What is configured; not changed any more when it belongs to a CRD. */
+    /** The configured values. They do not change once they belong to a CRD. */
     private static final class Settings {
         private List<CrdVersion> spokes = List.of();
         private List<String> shortNames = List.of();
@@ -77,7 +77,7 @@ public final class Crd {
         if (kind.group().isEmpty() || !kind.group().contains(".")) {
             throw new IllegalArgumentException("the group of a custom resource has a dot in it: " + kind);
         }
-        version.tree(true); // a type without a schema is reported where it is written
+        version.tree(true); // reports a type without a schema at the line that declares the CRD
         return new Crd(version, new Settings());
     }
 
@@ -94,8 +94,7 @@ public final class Crd {
     /**
      * Adds a version that is served and not stored. Its schema is that of its types. A spec is optional unless the version
      * is {@link CrdVersion#strict}. If its status type has conditions, they keep their form.
-     *
-     * @throws IllegalArgumentException if it is the version of another kind, or one that is there already
+     * @throws IllegalArgumentException if the version belongs to another kind, or was added already
      */
     public Crd spoke(CrdVersion version) {
         Kind<?, ?> kind = version.kind();

@@ -1,20 +1,22 @@
 package io.operatorlib.crd;
 
 /**
- * One difference between two definitions of a kind.
+ * One difference between two CRDs of a kind.
  *
- * @param impact what it can do to objects and clients
+ * @param impact how it can affect objects and clients
  * @param where the part, for example {@code v1 .spec.size} or {@code names}
  * @param what the difference, in words
  */
 public record CrdChange(Impact impact, String where, String what) {
-    /** What a change can do. */
+    /** How a change can affect objects and clients. */
     public enum Impact {
-        /** Every object that was stored stays readable and writable, with all that is in it, and so do manifests. */
+        /** Every stored object stays readable and writable with all its fields, and existing manifests stay valid. */
         SAFE,
-        /** Objects stay as they are, but some mean something else, or an older release or client may be surprised. */
+        /**
+         * Stored objects are unchanged, but some change their meaning, or an older release or client may not expect it.
+         */
         RISKY,
-        /** Objects or manifests of the old shape may be refused, or lose something. */
+        /** Objects or manifests of the old shape may be refused, or lose fields. */
         BREAKING
     }
 

@@ -16,7 +16,7 @@ import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The requests about definitions. */
+/** Reads, writes and watches CRDs. */
 final class CrdClient {
     static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
@@ -24,14 +24,14 @@ final class CrdClient {
     private static final KindRef REVIEWS =
             new KindRef("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", false);
 
-    /** How the line of an event begins that says nothing but the current version. */
+    /** The start of a bookmark event, which carries only the current resource version. */
     private static final String BOOKMARK = "{\"type\":\"BOOKMARK\"";
 
     private static final String ERROR = "{\"type\":\"ERROR\"";
 
     private static final String ADDED = "{\"type\":\"ADDED\"";
 
-    /** A server may end each watch at once. */
+    /** The pause after a watch that ended early: a server may close every watch immediately. */
     private static final Duration AFTER_END = Duration.ofSeconds(5);
 
     private final KubeClient client;
@@ -50,13 +50,13 @@ final class CrdClient {
         return client.find(CRDS, new ResourceKey("", crd.name())).map(LiveCrd::new);
     }
 
-    /** Creates the definition; conflicts where it is there. */
+    /** Creates the CRD. Fails with a conflict if it exists. */
     LiveCrd create(Crd crd) {
-        // Kubernetes takes 0 for "not there yet": an apply without it would overwrite who was faster
+        // Kubernetes reads version 0 as "must not exist". Without it, the apply could overwrite a concurrent create.
         return apply(crd, "0");
     }
 
-    /** Replaces the definition; conflicts where it is no longer the one that was read. */
+    /** Replaces the CRD. Fails with a conflict if it has changed since it was read. */
     LiveCrd replace(Crd crd, LiveCrd read) {
         return apply(crd, read.resourceVersion());
     }
@@ -67,7 +67,7 @@ final class CrdClient {
         return new LiveCrd(client.apply(CRDS, new ResourceKey("", crd.name()), tree, fieldManager, true));
     }
 
-    /** Tells whether this client may write the definition, as far as it is told. */
+    /** Tells whether this client may write the CRD, according to an access review. */
     boolean mayWrite(Crd crd) {
         var attributes = new JsonObject();
         attributes.addProperty("group", CRDS.group());
@@ -80,11 +80,11 @@ final class CrdClient {
         try {
             return Json.flag(client.create(REVIEWS, "", review, fieldManager), "status", "allowed");
         } catch (ApiException e) {
-            return true; // who is not told finds out
+            return true; // the access review failed: assume yes, and the write will show it
         }
     }
 
-    /** Tells whether a refusal means that somebody else was faster. */
+    /** Tells whether a write was refused because another client wrote first. */
     static boolean outrun(ApiException e) {
         return e.conflict()
                 || (e.code() == 422
@@ -92,23 +92,24 @@ final class CrdClient {
     }
 
     /**
-     * Waits for the next change of a definition.
+     * Waits for the next change of a CRD.
      *
-     * @return the changed one; empty where none came in that time, or where one may not watch
+     * @return the changed CRD; empty if it did not change in that time, or if this client may not watch it
      */
     Optional<LiveCrd> next(LiveCrd known, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, known.resourceVersion(), atMost)) {
             return watch.next(atMost) instanceof ApiWatch.Line line ? changed(line.json()) : Optional.empty();
         } catch (ApiException e) {
-            return Optional.empty(); // who cannot watch looks
+            return Optional.empty(); // the watch is not permitted or has failed: the caller polls
         }
     }
 
     /**
-     * Waits until a definition has changed or was deleted; at most for that time, or a moment where it may not watch.
+     * Waits until a CRD has changed or was deleted, at most for the given time. If this client may not watch it, the
+     * method waits for {@link #AFTER_END}.
      *
-     * <p>A server forgets the version of a definition that does not change. The watch then starts at the most recent
-     * state, and its first event is the definition as it is.
+     * <p>The resource version of a CRD that does not change expires on the server. The watch then starts at the most
+     * recent state, and its first event is the current CRD.
      */
     void awaitChange(LiveCrd known, Duration atMost, Scheduler scheduler) throws InterruptedException {
         long began = scheduler.nanoTime();
@@ -118,7 +119,7 @@ final class CrdClient {
         }
     }
 
-    /** Tells whether to look at the definition: an event or the end of the time; not if the watch has failed. */
+    /** Tells whether to read the CRD again: true after an event or the timeout, false if the watch has failed. */
     private boolean changes(LiveCrd known, String from, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, from, atMost)) {
             ApiWatch.Next next = watch.next(atMost);
@@ -155,9 +156,9 @@ final class CrdClient {
         }
     }
 
-    /** Tells whether the kind is served at its version, for who may not read definitions. */
+    /** Tells whether the kind is served at its version. Needs no permission to read CRDs. */
     boolean served(Kind<?, ?> kind) {
-        // discovery may be read by everybody who is logged in, and the kind itself by this operator
+        // every authenticated client may read discovery, and this operator may list the kind itself
         return discovered(kind) || listed(kind);
     }
 

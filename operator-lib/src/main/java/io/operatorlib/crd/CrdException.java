@@ -1,6 +1,6 @@
 package io.operatorlib.crd;
 
-/** Thrown when a definition cannot be put in place: the operator cannot work until what the message says is mended. */
+/** Thrown when a CRD cannot be registered. The operator cannot work until the problem in the message is fixed. */
 public final class CrdException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

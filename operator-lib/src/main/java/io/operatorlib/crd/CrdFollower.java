@@ -24,9 +24,10 @@ import org.slf4j.LoggerFactory;
  *
  * <h2>Guarantees</h2>
  *
- * <p>The listener learns that the CRD is incomplete before anything else is done: a client that writes an object in that time
- * removes the fields that the CRD lacks. A CRD of a newer release, and one that only says more, stay as they are. A
- * program that replaces the CRD again and again is named, and meets growing pauses.
+ * <p>The listener learns that the CRD is incomplete before anything else is done: a client that writes an object in
+ * that time removes the fields that the CRD lacks. A CRD of a newer release, and one that only allows more, are left
+ * unchanged. A program that replaces the CRD repeatedly is named in the report, and the pauses before each restore
+ * grow.
  *
  * <h2>Limits</h2>
  *
@@ -40,13 +41,13 @@ public final class CrdFollower {
     /** A connection may break without notice: the CRD is read again after this time. */
     private static final Duration LOOK_AGAIN = Duration.ofMinutes(5);
 
-    /** The pause after a request that failed, and between two looks for a missing CRD. */
+    /** The pause after a failed request, and between two reads of a missing CRD. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** Who replaces a CRD twice within this time is likely to do it again. */
+    /** A program that replaces a CRD twice within this time is likely to do it again. */
     private static final Duration SOON_AGAIN = Duration.ofMinutes(15);
 
-    /** The longest pause is 2^8 s, or four minutes: a tool that insists is met rarely, and not forgotten. */
+    /** The longest pause is 2^8 s, or four minutes: conflicts with a persistent tool are rare, but restores go on. */
     private static final int MOST_DOUBLINGS = 8;
 
     private static final String NOT_ALLOWED = "this operator may not do it";
@@ -63,10 +64,10 @@ public final class CrdFollower {
     private int restored;
     private long lastRestored;
 
-    /** Learns of the state of the CRD, in the follower's thread. */
+    /** Receives the state of the CRD, in the follower's thread. */
     public interface Listener {
         /**
-         * The CRD lacks something that was there. Nobody should write objects of its kind.
+         * The CRD lacks something that it had before. No client should write objects of its kind.
          *
          * @param problem what is missing and what to do, for people; empty while the CRD is being restored
          */
@@ -95,14 +96,14 @@ public final class CrdFollower {
         this.listener = listener;
     }
 
-    /** What the CRD is compared with, and how it was last time. */
+    /** The CRD that the live one is compared with, and whether the last comparison found it complete. */
     private record Known(JsonObject needed, boolean complete) {}
 
     /**
      * Follows a CRD that has been registered. Ends only by an interrupt.
      *
      * @param crd what the operator registered
-     * @param source gives it anew before it is restored
+     * @param source supplies the current CRD before each restore
      */
     public void follow(Crd crd, Source source) throws InterruptedException {
         Known known = new Known(new JsonObject(), true);
@@ -157,7 +158,7 @@ public final class CrdFollower {
         return now;
     }
 
-    /** Compares the live CRD with what the operator needs; at first that may be less than its own CRD has. */
+    /** Compares the live CRD with what the operator needs. At startup that may be less than its own CRD has. */
     private Known judged(Crd crd, LiveCrd live, Known known) {
         JsonObject own = crd.tree();
         if (CrdCompatibility.between(own, live.json()).compatible()) {
@@ -175,7 +176,7 @@ public final class CrdFollower {
                 CrdCompatibility.between(known.needed(), live.json()).compatible());
     }
 
-    /** Restores the CRD, after a pause if that was necessary before; says why if it is not possible. */
+    /** Restores the CRD, after a pause if it was restored recently. Returns the reason if that is not possible. */
     private Optional<String> restore(Crd crd, Source source, LiveCrd live) throws InterruptedException {
         boolean again = restored > 0 && scheduler.nanoTime() - lastRestored < SOON_AGAIN.toNanos();
         restored = again ? restored + 1 : 1;

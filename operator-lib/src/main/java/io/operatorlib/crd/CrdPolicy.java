@@ -1,14 +1,14 @@
 package io.operatorlib.crd;
 
 /**
- * What an operator does about its CRDs when it starts, and when somebody changes them while it runs. In no case does it
- * work on a kind that is not served.
+ * What an operator does about its CRDs when it starts, and when another client changes them while it runs. The operator
+ * never reconciles a kind that is not served.
  */
 public enum CrdPolicy {
-    /** Puts them in place, unless that could break something; where it may not write them it does as with CHECK. */
+    /** Applies the CRDs, unless a change is breaking. Without the permission to write them, this acts like CHECK. */
     APPLY,
-    /** Writes nothing, and says what differs. */
+    /** Writes nothing, and logs the differences. */
     CHECK,
-    /** Writes nothing, says what differs, and prints into the log what it would have applied. */
+    /** Writes nothing, and logs the differences and the manifest that it would have applied. */
     PRINT
 }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts definitions in place and waits until the API serves them.
+ * Applies CRDs and waits until the API server serves them.
  *
  * <h2>Flow</h2>
  *
@@ -25,27 +25,27 @@ import org.slf4j.LoggerFactory;
  *
  * <h2>Guarantees</h2>
  *
- * <p>{@link #register} returns only when the API serves the kind at its version. A definition that is there already as
- * it should be is not written. A definition is written only over the one that it was compared with: of two releases
- * that start at once, the newer one's definition stays. An API server that does not answer is asked again.
+ * <p>{@link #register} returns only when the API server serves the kind at its version. A CRD that is up to date is not
+ * written. A write replaces only the CRD that was compared: if two releases start at once, the CRD of the newer one
+ * stays. A request without a reply is retried.
  *
  * <h2>Limits</h2>
  *
- * <p>Waits {@link #PATIENCE} in all for one definition, then throws. Which of two releases is newer is known only of
- * definitions with a {@link Crd#release(String)}.
+ * <p>Waits at most {@link #TIMEOUT} for one CRD, then throws. Releases can be compared only if the CRDs have a
+ * {@link Crd#release(String)}.
  */
 public final class CrdRegistrar {
-    /** An API server establishes a definition within seconds; one that starts up needs about half a minute. */
+    /** An API server establishes a CRD within seconds. One that is starting needs about half a minute. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** A watch may break off unnoticed: then the definition is read again. */
+    /** A watch may break unnoticed, so the CRD is read again after this time. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
     /**
-     * API servers learn of a changed definition by a watch, so within milliseconds, unless they are busy. Until then they
-     * remove the fields that it adds from what they send and store.
+     * API servers learn of a changed CRD by a watch, so within milliseconds, unless they are busy. Until then they
+     * prune the new fields from the objects that they send and store.
      */
     static final Duration SETTLED = Duration.ofSeconds(1);
 
@@ -56,9 +56,9 @@ public final class CrdRegistrar {
     private final CrdPolicy policy;
 
     /**
-     * A registrar that applies.
+     * A registrar with the policy {@link CrdPolicy#APPLY}.
      *
-     * @param fieldManager under whose name the definitions are applied
+     * @param fieldManager the field manager that applies the CRDs
      */
     public CrdRegistrar(KubeApi api, Scheduler scheduler, String fieldManager) {
         this(api, scheduler, fieldManager, CrdPolicy.APPLY);
@@ -72,9 +72,10 @@ public final class CrdRegistrar {
     }
 
     /**
-     * Puts one definition in place, or sees that it is. Blocks until it is served.
+     * Applies one CRD, or checks that it is installed. Blocks until it is served.
      *
-     * @throws CrdException if the API refuses it, or does not serve it in time, or if it must not be put in place
+     * @throws CrdException if the API server refuses the CRD or does not serve it in time, or if applying it is not
+     *     safe
      */
     public void register(Crd crd) throws InterruptedException {
         long end = scheduler.nanoTime() + PATIENCE.toNanos();
@@ -108,7 +109,7 @@ public final class CrdRegistrar {
         }
     }
 
-    /** The live definition, as it should be or as it may stay; empty where it cannot be seen, but is served. */
+    /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
     private Optional<LiveCrd> settled(Crd crd) throws InterruptedException {
         Optional<LiveCrd> seen;
         try {
@@ -185,7 +186,7 @@ public final class CrdRegistrar {
         }
     }
 
-    /** Goes on with the definition that is there, if it serves what the operator works on. */
+    /** Continues with the existing CRD if it serves the operator's version, and throws otherwise. */
     private static void leave(Crd crd, String why, boolean served) {
         if (!served) {
             throw new CrdException("the definition " + crd + " is not there, or does not serve that version, and it is"
@@ -195,7 +196,7 @@ public final class CrdRegistrar {
         LOG.warn("the definition is left as it is crd={} why=\"{}\"", crd, why);
     }
 
-    /** Waits until a definition is served; what is missing, where a look at it anew is needed. */
+    /** Waits until a CRD is served. Returns what is still missing if the caller has to read the CRD again. */
     private Optional<String> awaited(LiveCrd live, long end) throws InterruptedException {
         LiveCrd now = live;
         Optional<String> missing = now.missing();

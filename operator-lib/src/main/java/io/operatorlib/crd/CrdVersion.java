@@ -24,7 +24,7 @@ public final class CrdVersion {
     private final Kind<?, ?> kind;
     private final Settings settings;
 
-    /** What is configured; not changed any more when it belongs to a version. */
+    /** The configured values. They do not change once they belong to a version. */
     private static final class Settings {
         private String description = "";
         private List<SchemaRule> rules = List.of();

@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A definition as the API server has it. */
+/** A CRD as the API server stores it. */
 record LiveCrd(JsonObject json) {
 
-    /** The release that wrote it; empty where none is told, or none that can be read. */
+    /** The release that wrote this CRD; empty if the annotation is missing or cannot be parsed. */
     Optional<Release> release() {
         String text = Json.text(json, "metadata", "annotations", Crd.RELEASE);
         return Release.readable(text) ? Optional.of(Release.of(text)) : Optional.empty();
     }
 
-    /** Tells whether a later release has written it than the one that the definition came with. */
+    /** Tells whether this CRD was written by a later release than that of the given one. */
     boolean newerThan(Crd crd) {
         return release().isPresent()
                 && crd.release()
@@ -23,7 +23,7 @@ record LiveCrd(JsonObject json) {
                         .isPresent();
     }
 
-    /** Tells whether it does not say yet that the definition's release, or a later one, stands behind it. */
+    /** Tells whether the release annotation is missing, or older than the release of the given CRD. */
     boolean unclaimed(Crd crd) {
         return crd.release()
                 .filter(ours ->
@@ -40,14 +40,14 @@ record LiveCrd(JsonObject json) {
                 .anyMatch(known -> Json.text(known, "name").equals(version) && Json.flag(known, "served"));
     }
 
-    /** Tells whether it says nothing about its objects: then it is none that this library has made. */
+    /** Tells whether no version describes any field. This library never generates such a CRD. */
     boolean schemaless() {
         return versions().stream()
                 .allMatch(version -> Json.object(version, "schema", "openAPIV3Schema", "properties")
                         .isEmpty());
     }
 
-    /** The definition as if what another says of its versions had been said of them: names, scope and versions stay. */
+    /** A copy with the schemas and subresources of another CRD. The names, the scope and the versions stay. */
     JsonObject described(JsonObject other) {
         JsonObject described = json.deepCopy();
         Json.object(described, "spec").remove("preserveUnknownFields");
@@ -70,7 +70,7 @@ record LiveCrd(JsonObject json) {
     /**
      * The field manager that changed it last, apart from its status.
      *
-     * @param own our field manager, which another one precedes if both wrote in the same second
+     * @param own the operator's field manager; if another one wrote in the same second, that one is returned
      */
     String author(String own) {
         return Json.objects(json, "metadata", "managedFields").stream()
@@ -85,7 +85,7 @@ record LiveCrd(JsonObject json) {
         return Json.resourceVersion(json);
     }
 
-    /** What is still missing before it is served; empty where nothing is. */
+    /** What is still missing before the CRD is served; empty if it is served. */
     Optional<String> missing() {
         var names = condition("NamesAccepted");
         if (Json.text(names, "status").equals("False")) {

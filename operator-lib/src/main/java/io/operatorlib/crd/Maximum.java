@@ -13,6 +13,6 @@ import java.lang.annotation.Target;
 public @interface Maximum {
     long value();
 
-    /** Whether the number itself is not accepted any more. */
+    /** Whether the number itself is excluded. */
     boolean exclusive() default false;
 }

@@ -6,22 +6,22 @@ import io.operatorlib.internal.json.Json;
 import java.util.Optional;
 
 /**
- * How far a storage migration has come; kept in an annotation of the definition, so that whoever goes on knows it.
+ * The progress of a storage migration. It is kept in an annotation of the CRD, so that a later run can resume.
  *
  * @param to the version in which objects are written
- * @param generation of the definition for which it holds: with another one it begins anew
- * @param next the API's token for the next page; empty for the first
+ * @param generation the CRD's generation that the progress is valid for; with another one the migration starts again
+ * @param next the continue token of the next page; empty for the first
  * @param refused how many objects were refused so far
  */
 record MigrationProgress(String to, long generation, String next, int refused) {
     static final String ANNOTATION = "operatorlib.io/storage-migration";
 
-    /** The beginning of a migration, for a definition as it is. */
+    /** The start of a migration, for the current generation of a CRD. */
     static MigrationProgress beginning(JsonObject crd, String to) {
         return new MigrationProgress(to, Json.number(0, crd, "metadata", "generation"), "", 0);
     }
 
-    /** What a definition says of it; empty where it says nothing of this migration. */
+    /** The progress that is recorded in a CRD; empty if it has none for this migration. */
     static Optional<MigrationProgress> in(JsonObject crd, String to) {
         try {
             JsonObject json = Json.parse(Json.text(crd, "metadata", "annotations", ANNOTATION));

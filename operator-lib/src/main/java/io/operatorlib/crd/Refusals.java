@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Why a definition must not be put in the place of the live one, told so that a person can do something about it. */
+/** Checks whether a CRD may replace the live one. If not, it throws with the reason and with what the user can do. */
 final class Refusals {
-    /** Enough to see what they have in common. */
+    /** The number of objects that a message names: enough to see what they have in common. */
     private static final int NAMED = 10;
 
     private final CrdClient client;
@@ -27,7 +27,7 @@ final class Refusals {
     }
 
     /**
-     * Looks whether it may be put there.
+     * Checks whether the live CRD may be replaced.
      *
      * @throws CrdException if it may not
      */
@@ -79,7 +79,7 @@ final class Refusals {
                 : "Objects that the new schema would refuse:\n  " + String.join("\n  ", refused) + "\n";
     }
 
-    /** The stored objects that the wished schema has something against, with what it has; the first few. */
+    /** The first few stored objects that the desired schema would refuse, each with its first violation. */
     private List<String> refused(LiveCrd live) {
         Optional<String> version = live.versions().stream()
                 .map(known -> Json.text(known, "name"))
@@ -105,7 +105,7 @@ final class Refusals {
         return refused;
     }
 
-    /** The wished schema of that version, or where there is none that of the hub. */
+    /** The desired schema of a version, or that of the hub if the desired CRD lacks the version. */
     private JsonObject schema(String version) {
         List<JsonObject> versions = Json.objects(crd.tree(), "spec", "versions");
         return versions.stream()

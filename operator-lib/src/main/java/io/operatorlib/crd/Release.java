@@ -13,7 +13,7 @@ record Release(String text, List<Long> numbers, List<String> preview) implements
     private static final Pattern FORM =
             Pattern.compile("v?(\\d{1,18}(?:\\.\\d{1,18})*)(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?");
 
-    /** Reads a release. */
+    /** Parses a release. */
     static Release of(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
@@ -54,7 +54,7 @@ record Release(String text, List<Long> numbers, List<String> preview) implements
         return i < numbers.size() ? numbers.get(i) : 0;
     }
 
-    // numbers by value and before words
+    // numeric identifiers are compared by value, and come before all others
     private static int word(String a, String b) {
         boolean first = a.matches("\\d{1,18}");
         boolean second = b.matches("\\d{1,18}");

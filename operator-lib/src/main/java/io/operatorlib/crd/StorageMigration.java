@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has every stored object of a kind written anew in the version that is stored now, so that the other versions can go.
+ * Rewrites every stored object of a kind in the current storage version, so that the other versions can be removed.
  *
  * <h2>Flow</h2>
  *
@@ -36,33 +36,32 @@ import org.slf4j.LoggerFactory;
  *
  * <h2>Guarantees</h2>
  *
- * <p>An object is never sent back: the API server is asked to write what it has, by an empty patch, so that nothing can
- * be lost on the way. Where an object has changed since it was read, whoever changed it has written it already.
- * {@code status.storedVersions} is shortened only when every object was written since the definition's last change.
- * Who dies midway is followed by another run, which goes on at the page that was noted last; what that one writes a
- * second time changes nothing.
+ * <p>The migration never sends an object's content: an empty patch makes the API server write what it has stored, so no
+ * field can be lost. An object that has changed since it was read was rewritten by that change.
+ * {@code status.storedVersions} is shortened only when every object was written since the last change of the CRD. After
+ * a crash, the next run resumes at the page that was recorded last. Writing an object a second time changes nothing.
  *
  * <h2>Limits</h2>
  *
- * <p>One object at a time, and after each as long a pause as it took, {@link #SHORTEST_PAUSE} at least: a server with
- * much to do is asked less. An object that the API server refuses is named, and the run ends without shortening
- * anything; so does one that cannot be had written in {@link #ATTEMPTS} attempts.
+ * <p>Objects are written one at a time. Each write is followed by a pause as long as the write took, and at least
+ * {@link #SHORTEST_PAUSE}, so a busy server gets fewer requests. If the API server refuses an object, or the write
+ * fails {@link #ATTEMPTS} times, the object is named and the run ends without shortening {@code status.storedVersions}.
  */
 public final class StorageMigration {
-    /** The annotation is written once a page: often enough that little is done twice, seldom enough to be cheap. */
+    /** The annotation is written once per page: often enough that little is repeated, rarely enough to be cheap. */
     private static final int PAGE = 100;
 
-    /** So long several API servers may take until each stores in the version that a changed definition says. */
+    /** The time that several API servers may need until each uses the storage version of a changed CRD. */
     private static final Duration SETTLED = Duration.ofSeconds(5);
 
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(5);
 
-    /** With the waiting between them, half a minute: a server that restarts is back by then. */
+    /** With the pauses between them, the attempts take half a minute: a server that restarts is back by then. */
     private static final int ATTEMPTS = 5;
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-    /** Enough to see what they have in common. */
+    /** The number of objects that a report names: enough to see what they have in common. */
     private static final int NAMED = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageMigration.class);
@@ -72,11 +71,11 @@ public final class StorageMigration {
     private final String fieldManager;
 
     /**
-     * What a run came to.
+     * The result of a run.
      *
      * @param complete whether no object is stored in another version any more
-     * @param written how many objects this run has asked to be written
-     * @param refused the first objects that were refused, each with the API's reason
+     * @param written the number of objects for which this run has requested a write
+     * @param refused the first objects that were refused, each with the API server's reason
      */
     public record Report(boolean complete, long written, List<String> refused) {
         public Report {
@@ -92,8 +91,8 @@ public final class StorageMigration {
     }
 
     /**
-     * Runs to the end, or goes on where an earlier run ended. Where the live definition stores another version than the
-     * hub of this one, there is nothing to do.
+     * Runs the migration to its end, or resumes an earlier run. Does nothing if the storage version of the live CRD is
+     * not the hub of the given one.
      */
     public Report run(Crd crd) throws InterruptedException {
         var key = new ResourceKey("", crd.name());
@@ -125,7 +124,7 @@ public final class StorageMigration {
         }
     }
 
-    /** What a run has done. */
+    /** The counts of a run. */
     private static final class Tally {
         private final List<String> refused = new ArrayList<>();
         private long written;
@@ -141,7 +140,7 @@ public final class StorageMigration {
         }
     }
 
-    /** Has all objects written from that page on. */
+    /** Rewrites all objects, starting at the given page. */
     private MigrationProgress pages(Crd crd, MigrationProgress from, Tally tally) throws InterruptedException {
         var key = new ResourceKey("", crd.name());
         var progress = from;
@@ -189,13 +188,13 @@ public final class StorageMigration {
             if (token.isEmpty() || !e.expired()) {
                 throw e;
             }
-            // what came into being since then was written in the new version: a list of another moment serves as well
+            // Objects that were created since then have the new version, so a list of a later moment serves as well.
             String other = e.continuation();
             return again(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
         }
     }
 
-    /** Has one object written; tells why that was refused. */
+    /** Rewrites one object. Returns the reason if the API server refuses. */
     private Optional<String> rewrite(Crd crd, JsonObject object) throws InterruptedException {
         var meta = new JsonObject();
         meta.addProperty("uid", Json.uid(object));
@@ -214,7 +213,7 @@ public final class StorageMigration {
         }
     }
 
-    /** Says that nothing is stored in other versions; false where the definition has changed since. */
+    /** Reduces {@code status.storedVersions} to the new version. Returns false if the CRD has changed meanwhile. */
     private boolean shortened(ResourceKey key, MigrationProgress progress) throws InterruptedException {
         while (true) {
             JsonObject live = again(() -> client.get(CrdClient.CRDS, key));
@@ -257,7 +256,7 @@ public final class StorageMigration {
         JsonObject send();
     }
 
-    /** Sends a request, again where the server is too busy or does not answer. */
+    /** Sends a request, and retries if the server is too busy or does not answer. */
     private JsonObject again(Request request) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             Duration pause = AFTER_FAILURE.multipliedBy(1L << attempt);

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Writes a JSON tree as YAML in block style. A text stands plain only where no reader of YAML could take it for
- * anything else; otherwise it is quoted as in JSON, which YAML reads as well.
+ * Writes a JSON tree as YAML in block style. A string is unquoted only if no YAML parser could read it as another type.
+ * Otherwise it is quoted as in JSON, which is valid YAML.
  */
 final class Yaml {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9_./-]*");
 
-    // what YAML 1.1 takes for a truth value or for nothing
+    // YAML 1.1 reads these as a boolean or as null
     private static final Set<String> RESERVED = Set.of("y", "n", "yes", "no", "true", "false", "on", "off", "null");
 
     private Yaml() {}
@@ -52,7 +52,7 @@ final class Yaml {
         if (element instanceof JsonObject object && !object.isEmpty()) {
             var inner = new StringBuilder();
             members(inner, object, indent + "  ");
-            // the first member stands on the line of the dash
+            // the first member goes on the line of the dash
             out.append(' ').append(inner.substring(indent.length() + 2));
         } else {
             value(out, element, indent + "  ");
@@ -65,6 +65,6 @@ final class Yaml {
             boolean plain = PLAIN.matcher(text).matches() && !RESERVED.contains(text.toLowerCase(Locale.ROOT));
             return plain ? text : value.toString();
         }
-        return value.toString(); // numbers, truth values, null, {} and []
+        return value.toString(); // numbers, booleans, null, {} and []
     }
 }

@@ -9,7 +9,7 @@ import io.operatorlib.internal.engine.observe.CacheAccess;
 import java.util.Collection;
 import java.util.List;
 
-/** Calls a client-java-extended reconciler for a key, and says what it answered. */
+/** Calls a client-java-extended reconciler for a key, and translates its result. */
 final class CallsReconciler implements ImperativeReconciler<Object, Void> {
     private final Reconciler reconciler;
     private final List<FollowedInformer<?>> informers;

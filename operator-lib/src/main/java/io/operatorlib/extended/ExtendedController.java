@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Wires an existing client-java-extended {@link Reconciler}, unchanged, to this library's queue, informers, leader
  * election and metrics. Used by one thread, before the operator starts.
  *
- * <p>The reconciler is called with a {@link Request} for each resource at the start, when it changes, when an object of
- * a watched type does that concerns it, and when it is gone. It reads from the informers given here, and writes as it
- * always did: what it writes by its own client is not held back when the leadership is lost.
+ * <p>The reconciler is called with a {@link Request} for each resource at startup, when the resource changes, when a
+ * watched object that maps to it changes, and when it is deleted. It reads from the informers of this class, and writes
+ * with its own client as before. Those writes are not fenced when the leadership is lost.
  *
  * @param <K> the class of the resources
  */
@@ -38,7 +38,7 @@ public final class ExtendedController<K extends KubernetesObject> {
         this.kind = kind;
     }
 
-    /** Begins a controller of one of Kubernetes' own kinds. */
+    /** Starts to build a controller for a built-in kind. */
     public static <K extends KubernetesObject> ExtendedController<K> of(Class<K> type) {
         KindRef ref = BuiltInKinds.of(type);
         return new ExtendedController<>(
@@ -47,10 +47,10 @@ public final class ExtendedController<K extends KubernetesObject> {
     }
 
     /**
-     * Begins a controller of a custom resource.
+     * Starts to build a controller for a custom resource.
      *
      * @param type the class of the whole resource
-     * @param kind names it; its own types for spec and status are not used
+     * @param kind the group, version and names of the resource; its types for spec and status are not used
      */
     public static <K extends KubernetesObject> ExtendedController<K> of(Class<K> type, Kind<?, ?> kind) {
         return new ExtendedController<>(
@@ -60,9 +60,10 @@ public final class ExtendedController<K extends KubernetesObject> {
     }
 
     /**
-     * The objects of a type, kept up to date while the operator runs: what the reconciler is constructed with.
+     * Returns the informer of a type, to pass to the reconciler's constructor. It is up to date while the operator
+     * runs.
      *
-     * @param followed the resources' own class, or one of Kubernetes' own kinds
+     * @param followed the class of the resources, or that of a built-in kind
      */
     @SuppressWarnings("unchecked") // the key and the value are of one type
     public <C extends KubernetesObject> SharedIndexInformer<C> informer(Class<C> followed) {
@@ -74,7 +75,7 @@ public final class ExtendedController<K extends KubernetesObject> {
     /**
      * Calls the reconciler when objects of another type change.
      *
-     * @param key which resource an object concerns; null for none
+     * @param key maps an object to the resource to reconcile; returns null for none
      */
     public <C extends KubernetesObject> ExtendedController<K> watch(
             Class<C> followed, Function<C, @Nullable Request> key) {
@@ -89,7 +90,7 @@ public final class ExtendedController<K extends KubernetesObject> {
         return this;
     }
 
-    /** The controller, to be given to an {@link io.operatorlib.Operator}. */
+    /** Builds the controller, to add to an {@link io.operatorlib.Operator}. */
     public Controller<?, ?> reconcile(Reconciler reconciler) {
         Controller<Object, Void> controller = Controller.of(kind).workers(workers);
         for (Class<?> followed : informers.keySet()) {

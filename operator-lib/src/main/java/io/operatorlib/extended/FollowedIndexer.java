@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only look at an operator's cache, as client-java's listers want it. An index is computed when it is asked for:
- * its cost grows with the number of objects, that of the namespace index apart.
+ * A read-only view of an operator's cache, for client-java's listers. An index is computed for each query, so its cost
+ * grows with the number of objects. The namespace index is the exception.
  */
 final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
     private final Supplier<List<Informer>> informers;
@@ -44,7 +44,7 @@ final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
         return readable(stored());
     }
 
-    // one that cannot be read stops nobody who reads others: its own reconcile, or its watch, names it
+    // An undecodable object must not fail the read of the others. Its own reconcile, or its watch, reports it.
     private List<K> readable(Stream<StoredObject> objects) {
         return objects.flatMap(object -> readable(object).stream()).toList();
     }
@@ -143,7 +143,7 @@ final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
         throw readOnly();
     }
 
-    /** Does nothing: nothing is ever out of step. */
+    /** Does nothing: the view is always in sync with the cache. */
     @Override
     public void resync() {}
 

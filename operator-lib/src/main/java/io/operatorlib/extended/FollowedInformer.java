@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's cache of a kind, as client-java's informers look. The operator runs and stops it. Objects are decoded
- * for each reader, so that nobody changes what others see.
+ * An operator's cache of a kind, with the interface of client-java's informers. The operator runs and stops it. Objects
+ * are decoded for each reader, so that one reader cannot change what others see.
  */
 final class FollowedInformer<K extends KubernetesObject> implements SharedIndexInformer<K> {
     private final Class<K> type;
@@ -54,7 +54,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
         return attached.codec().decode(type, stored.json());
     }
 
-    // one that cannot be read is as good as not there: what reads it is told of by name
+    // An undecodable object counts as absent here. A read of that object reports it by name.
     private Optional<K> readable(@Nullable StoredObject stored) {
         try {
             return Optional.ofNullable(stored).map(this::decode);
@@ -82,7 +82,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
         handlers.add(handler);
     }
 
-    /** Adds a handler; the period is not needed, for nothing is ever left untold. */
+    /** Adds a handler. The resync period is ignored, because handlers never miss a change. */
     @Override
     public void addEventHandlerWithResyncPeriod(ResourceEventHandler<K> handler, long resyncPeriodMillis) {
         addEventHandler(handler);
@@ -110,7 +110,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
     }
 
     /**
-     * Refuses.
+     * Not supported.
      *
      * @throws UnsupportedOperationException always: to keep less of each object, move to a {@code Selection}
      */

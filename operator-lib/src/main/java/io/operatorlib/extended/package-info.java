@@ -1,6 +1,7 @@
 /**
- * Existing client-java-extended reconcilers on this engine: {@link io.operatorlib.extended.ExtendedController}. Needs
- * client-java-extended, which this library does not bring along.
+ * Runs existing client-java-extended reconcilers on this engine: see
+ * {@link io.operatorlib.extended.ExtendedController}. Needs client-java-extended, which is not a transitive dependency
+ * of this library.
  */
 @NullMarked
 package io.operatorlib.extended;

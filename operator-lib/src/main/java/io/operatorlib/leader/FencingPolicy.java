@@ -7,18 +7,19 @@ import java.util.stream.Collectors;
 
 /**
  * A ValidatingAdmissionPolicy by which the API server itself refuses the writes of an operator's pod that does not hold
- * the Lease. It is installed by whoever installs the operator: the operator needs no permission for it.
+ * the Lease. The administrator installs it together with the operator, which needs no permission for it.
  *
- * <p>It knows a pod by its token, into which the kubelet has it written, so a write needs no mark of its own. What it
- * knows of the Lease comes from a cache of the API server, which lags by some milliseconds; the margin of a
- * {@link LeaderElection} is longer.
+ * <p>The policy identifies a pod by the pod name in the token that the kubelet requested for it, so a write needs no
+ * extra field. It reads the Lease from a cache of the API server, which lags by some milliseconds. The margin of a
+ * {@link LeaderElection} is longer than that.
  *
- * <p><b>Limits.</b> It tells pods apart, not the terms of one pod. A request of a pod that led, lost the Lease and leads
- * again is a leader's.
+ * <p><b>Limits.</b> The policy distinguishes pods, not the terms of one pod. If a pod loses the Lease and acquires it
+ * again, a request from its earlier term is accepted.
  *
- * @param election whose holder may write; it names a namespace, and its identity is the pod's name, as it is by default
- * @param serviceAccount as whom the operator's pods send their requests: {@code namespace:name}
- * @param rules what only the holder may write
+ * @param election the election whose leader may write; it must name a namespace, and its identity must be the pod's
+ *     name, which is the default
+ * @param serviceAccount the service account of the operator's pods, as {@code namespace:name}
+ * @param rules the resources that only the leader may write
  */
 public record FencingPolicy(LeaderElection election, String serviceAccount, List<Rule> rules) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?");
@@ -29,7 +30,7 @@ public record FencingPolicy(LeaderElection election, String serviceAccount, List
      * Resources of one group.
      *
      * @param group empty for the core group
-     * @param resources plurals, with a subresource after a slash where it is meant
+     * @param resources plural names; a subresource follows after a slash
      */
     public record Rule(String group, List<String> resources) {
         public Rule {
@@ -59,7 +60,7 @@ public record FencingPolicy(LeaderElection election, String serviceAccount, List
         return new FencingPolicy(election, serviceAccount, List.of());
     }
 
-    /** Only the holder may write these, too. */
+    /** Adds resources that only the leader may write. */
     public FencingPolicy fencing(String group, String... resources) {
         var all = new ArrayList<>(rules);
         all.add(new Rule(group, List.of(resources)));

@@ -23,18 +23,18 @@ import java.time.Duration;
  */
 public record LeaderElection(
         String name, String namespace, Duration duration, Duration retry, String identity, boolean exclusive) {
-    /** The field's: an API server that is away for less than this costs no leadership. */
+    /** The usual default in Kubernetes. A shorter outage of the API server does not move the Lease. */
     public static final Duration DURATION = Duration.ofSeconds(15);
 
-    /** The field's: six tries before the leadership ends, and little load. */
+    /** The usual default in Kubernetes: six attempts before the leadership ends, and little load. */
     public static final Duration RETRY = Duration.ofSeconds(2);
 
-    /** One that failed shall not be the last. */
+    /** One failed renewal must not end the leadership. */
     private static final int LEAST_TRIES = 2;
 
     private static final int MARGIN_DIVISOR = 5;
 
-    /** What is left for it in a Lease of the API, beside the random part. */
+    /** The length that is left for the identity in a Lease, after its random suffix. */
     private static final int LONGEST_IDENTITY = 200;
 
     public LeaderElection {

@@ -1,6 +1,6 @@
 package io.operatorlib.leader;
 
-/** Thrown where an effect was refused because the leadership under which it was to happen is over: nothing was sent. */
+/** Thrown when a write is refused because its leadership has ended. Nothing was sent. */
 public final class LeadershipLostException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

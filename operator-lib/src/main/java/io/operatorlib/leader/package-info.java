@@ -1,8 +1,8 @@
 /**
- * Leadership: of several processes one works and the others wait, by a Lease of the Kubernetes API. A
- * {@link io.operatorlib.leader.LeaderElection} says which Lease and how long it is held, an
- * {@link io.operatorlib.leader.Elector} competes for it, and a {@link io.operatorlib.leader.Leadership} is one term of
- * holding it. An operator needs the first only; a program that is none can use all three.
+ * Leader election with a Kubernetes Lease: one of several processes works, and the others wait. A
+ * {@link io.operatorlib.leader.LeaderElection} configures the Lease and its duration. An
+ * {@link io.operatorlib.leader.Elector} competes for the Lease. A {@link io.operatorlib.leader.Leadership} is one term
+ * as its holder. An operator needs only the first. Other programs can use all three.
  */
 @NullMarked
 package io.operatorlib.leader;

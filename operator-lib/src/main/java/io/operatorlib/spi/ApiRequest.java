@@ -11,11 +11,11 @@ import java.util.TreeMap;
  * @param method the HTTP method
  * @param path the decoded path, for example {@code /api/v1/namespaces/default/pods/web}
  * @param query the decoded query parameters, in the order of their names
- * @param contentType the body's media type; empty where there is no body
- * @param body the body, JSON; empty where there is none
+ * @param contentType the body's media type; empty if there is no body
+ * @param body the body in JSON; empty if there is none
  * @param deadline how long to wait for the reply; for a watch, for its first byte
- * @param notAfter after which moment of the monotonic clock ({@link Scheduler#nanoTime}) it must not leave the process
- *     any more; empty for no such moment
+ * @param notAfter the time on the monotonic clock ({@link Scheduler#nanoTime}) after which the request must not be
+ *     sent; empty if there is no such limit
  */
 public record ApiRequest(
         Method method,
@@ -65,17 +65,17 @@ public record ApiRequest(
         return new ApiRequest(method, path, query, contentType, body, other, notAfter);
     }
 
-    /** This request, not to leave the process after a moment of the monotonic clock. */
+    /** This request with a time on the monotonic clock after which it must not be sent. */
     public ApiRequest notAfter(long nanoTime) {
         return new ApiRequest(method, path, query, contentType, body, deadline, OptionalLong.of(nanoTime));
     }
 
-    /** Tells whether it is too late for this request to leave the process. */
+    /** Tells whether it is too late to send this request. */
     public boolean tooLate(long nanoTime) {
         return notAfter.isPresent() && nanoTime - notAfter.getAsLong() >= 0;
     }
 
-    /** The method, the path and the query, without the body: what a log may show. */
+    /** The method, the path and the query. The body is left out, so that the text is safe to log. */
     @Override
     public String toString() {
         return method + " " + path + (query.isEmpty() ? "" : "?" + query);

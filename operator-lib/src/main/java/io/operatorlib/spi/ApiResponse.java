@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * One reply of the Kubernetes API. Closing it gives the connection back; {@link #text()} reads and closes.
+ * One reply of the Kubernetes API. Closing it releases the connection; {@link #text()} reads and closes.
  *
  * @param status the HTTP status code
  * @param headers the headers, with names in lower case

@@ -3,14 +3,14 @@ package io.operatorlib.spi;
 import java.time.Duration;
 
 /**
- * An open watch: a stream of JSON lines. One thread reads; any thread may close, upon which the reader is told
+ * An open watch: a stream of JSON lines. One thread reads. Any thread may close the watch, and the reader then gets
  * {@link Ended}.
  */
 public interface ApiWatch extends AutoCloseable {
-    /** The HTTP status code of the reply; the stream has events only where it is 200. */
+    /** The HTTP status code of the reply. The stream has events only if it is 200. */
     int status();
 
-    /** The reply's body where {@link #status()} is not 200: a Kubernetes {@code Status} in JSON; else empty. */
+    /** The reply's body, a Kubernetes {@code Status} in JSON, if {@link #status()} is not 200; otherwise empty. */
     String refusal();
 
     /** Waits for the next line, at most for the given time. */
@@ -19,7 +19,7 @@ public interface ApiWatch extends AutoCloseable {
     @Override
     void close();
 
-    /** What a read of the stream gave. */
+    /** The result of one read from the stream. */
     sealed interface Next {}
 
     /**
@@ -29,9 +29,9 @@ public interface ApiWatch extends AutoCloseable {
      */
     record Line(String json) implements Next {}
 
-    /** Nothing came in the time given; the stream goes on. */
+    /** No line arrived in the given time. The stream is still open. */
     record Idle() implements Next {}
 
-    /** The stream is over, in order or not; the connection is closed. */
+    /** The stream has ended, gracefully or not. The connection is closed. */
     record Ended() implements Next {}
 }

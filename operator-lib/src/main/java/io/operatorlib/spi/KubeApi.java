@@ -15,7 +15,7 @@ public interface KubeApi {
     ApiResponse send(ApiRequest request);
 
     /**
-     * Opens a watch. The request's query holds {@code watch=true} and where to begin.
+     * Opens a watch. The request's query has {@code watch=true} and the resource version to start at.
      *
      * @return the stream; a refusal is the stream's {@link ApiWatch#status()}, not an exception
      * @throws NoReplyException if no reply came
@@ -26,7 +26,7 @@ public interface KubeApi {
     final class NoReplyException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        /** An exception that says what was expected. */
+        /** An exception whose message names the expected reply. */
         public NoReplyException(String message) {
             super(message);
         }

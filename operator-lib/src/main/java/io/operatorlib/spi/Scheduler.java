@@ -12,10 +12,10 @@ import java.util.random.RandomGenerator;
  * holds a lock while it calls {@link #sleep}, {@link Gate#await} or {@link Task#join}.
  */
 public interface Scheduler {
-    /** The wall clock, for what people read. Decisions on elapsed time use {@link #nanoTime()}. */
+    /** The wall clock, for timestamps that people read. Decisions on elapsed time use {@link #nanoTime()}. */
     Instant now();
 
-    /** The monotonic clock, in nanoseconds from an arbitrary beginning. */
+    /** The monotonic clock, in nanoseconds from an arbitrary origin. */
     long nanoTime();
 
     /** The source of randomness: jitter, names, passwords. Safe for use by many threads. */
@@ -31,11 +31,11 @@ public interface Scheduler {
     Task fork(String name, Runnable body);
 
     /**
-     * Told of what a thread was thrown by code that is not the engine's own, a reconciler for example, and has survived:
-     * for the exceptions that end no thread, what an uncaught exception's handler is for those that do. Called by that
-     * thread; returns soon.
+     * Called when user code, for example a reconciler, has thrown an exception that the engine has handled. It is the
+     * counterpart of an uncaught exception handler for exceptions that end no thread. The thread that caught the
+     * exception calls it, so it must return quickly.
      *
-     * @param where what was called, for people
+     * @param where the code that was called, for people
      */
     default void caught(String where, Throwable thrown) {}
 
@@ -48,28 +48,28 @@ public interface Scheduler {
     default void externalStateChanged(String what) {}
 
     /**
-     * A place to wait for a change of some state. The waiter takes a ticket, looks at the state, and awaits with that
-     * ticket; the thread that changes the state opens the gate afterwards. An opening after the ticket was taken is never
-     * missed.
+     * An event count, with which a thread waits for a change of some state. The waiter takes a ticket, reads the state,
+     * and awaits with that ticket. The thread that changes the state opens the gate afterwards. An opening after the
+     * ticket was taken is never missed.
      */
     interface Gate {
-        /** A ticket that each later {@link #open()} serves. */
+        /** Returns a ticket, which any later {@link #open()} releases. */
         long ticket();
 
-        /** Lets everybody pass who holds a ticket taken before. Never blocks. */
+        /** Releases all threads that took their ticket before this call. Never blocks. */
         void open();
 
         /**
          * Waits until the gate has been opened since the ticket was taken.
          *
-         * @return whether it was opened; false where the time ran out first
+         * @return whether it was opened; false if the time ran out first
          */
         boolean await(long ticket, Duration atMost) throws InterruptedException;
     }
 
     /** A thread that was forked. */
     interface Task {
-        /** Interrupts the thread: a blocking call through a door throws {@link InterruptedException}. */
+        /** Interrupts the thread: a blocking call of the scheduler or a watch throws {@link InterruptedException}. */
         void interrupt();
 
         /**

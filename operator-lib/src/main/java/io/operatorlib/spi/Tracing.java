@@ -9,7 +9,7 @@ public interface Tracing {
     /** No tracing. */
     Tracing NONE = (controller, namespace, name) -> Trace.NONE;
 
-    /** A reconcile of a resource begins. */
+    /** Starts the trace of one reconcile of a resource. */
     Trace reconcile(String controller, String namespace, String name);
 
     /** One reconcile, from its beginning to its end. */
@@ -23,14 +23,14 @@ public interface Tracing {
             public void end(String outcome, String problem) {}
         };
 
-        /** One part of it begins, an observation or a step of the plan, and the one before has ended. */
+        /** Starts the next part, an observation or a step of the plan, and ends the previous one. */
         void part(String what);
 
         /**
-         * It has ended.
+         * Ends the trace.
          *
-         * @param outcome in one word
-         * @param problem why it failed; empty where it did not
+         * @param outcome the outcome, in one word
+         * @param problem why the reconcile failed; empty if it did not
          */
         void end(String outcome, String problem);
     }

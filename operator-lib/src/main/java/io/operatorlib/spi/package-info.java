@@ -1,7 +1,8 @@
 /**
- * The two doors: {@link io.operatorlib.spi.KubeApi}, through which every exchange with Kubernetes goes, and
- * {@link io.operatorlib.spi.Scheduler}, through which all time, waiting, threads and randomness go. What stands behind
- * the doors decides whether an operator runs for real or in a deterministic simulation.
+ * The two I/O boundaries of the library. Every exchange with Kubernetes goes through
+ * {@link io.operatorlib.spi.KubeApi}. All time, waiting, threads and randomness go through
+ * {@link io.operatorlib.spi.Scheduler}. Their implementations decide whether an operator runs against a real cluster or
+ * in a deterministic simulation.
  */
 @NullMarked
 package io.operatorlib.spi;

@@ -10,8 +10,8 @@ import io.opentelemetry.context.Scope;
 import io.operatorlib.spi.Tracing;
 
 /**
- * Tells OpenTelemetry of each reconcile. The span of a step is the current one while it runs, so that those of an
- * instrumented HTTP client come below it.
+ * Reports each reconcile to OpenTelemetry. The span of a step is current while the step runs, so the spans of an
+ * instrumented HTTP client become its children.
  *
  * <p><b>Limits.</b> A reconcile that hangs, or that a stop interrupts, leaves a span that does not end.
  */

@@ -1,6 +1,6 @@
 /**
- * Traces of OpenTelemetry: each reconcile a span, each of its steps a span below it. Optional: who does not use it needs
- * no OpenTelemetry on the class path.
+ * Tracing with OpenTelemetry: one span for each reconcile, with a child span for each step. The package is optional: a
+ * program that does not use it needs no OpenTelemetry on the class path.
  */
 @NullMarked
 package io.operatorlib.tracing;

@@ -59,20 +59,20 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /**
-     * Begins to stand before an API server, at a free port of the loopback interface.
+     * Starts a proxy in front of an API server, at a free port of the loopback interface.
      *
-     * @param kubeconfig where the API server is, and who all are there who show no token of their own
-     * @throws IllegalStateException if the file is not there or cannot be used
+     * @param kubeconfig the address of the API server, and the credentials for clients without a token of their own
+     * @throws IllegalStateException if the file does not exist or cannot be used
      */
     public static ApiProxy before(Path kubeconfig) {
         return before(kubeconfig, ApiServerHttps.Listen.loopback());
     }
 
     /**
-     * Begins to stand before an API server, where others than programs of this machine reach it.
+     * Starts a proxy in front of an API server, at an address that clients outside this machine can reach.
      *
-     * @param kubeconfig as {@link #before(Path)} takes it
-     * @throws IllegalStateException as {@link #before(Path)} does
+     * @param kubeconfig see {@link #before(Path)}
+     * @throws IllegalStateException if the file does not exist or cannot be used
      */
     public static ApiProxy before(Path kubeconfig, ApiServerHttps.Listen listen) {
         return new ApiProxy(Upstream.of(kubeconfig), listen);
@@ -80,7 +80,7 @@ public final class ApiProxy implements AutoCloseable {
 
     private void handle(HttpExchange exchange) {
         if (closed) {
-            return; // connections are broken off one after the other, and who notices it first may still have another
+            return; // connections are closed one by one, so a client that has lost one may still use another
         }
         boolean own = exchange.clientCertificate()
                 .filter(shown -> authority.vouchesForClient(shown, scheduler.now()))
@@ -95,14 +95,14 @@ public final class ApiProxy implements AutoCloseable {
         return endpoint.kubeconfig("through-proxy", List.of());
     }
 
-    /** A kubeconfig for a program that has a token of the API server's. */
+    /** A kubeconfig for a program that has its own token for the API server. */
     public String kubeconfig(String token) {
         return endpoint.kubeconfig(token);
     }
 
     /**
-     * A kubeconfig for a program in a pod, which goes by its service account's token: to be mounted, and named by the
-     * variable {@code KUBECONFIG}.
+     * A kubeconfig for a program in a pod, which authenticates with its service account's token. Mount it, and set the
+     * variable {@code KUBECONFIG} to its path.
      */
     public String kubeconfigOfPod() {
         return endpoint.kubeconfigOfPod();
@@ -130,13 +130,13 @@ public final class ApiProxy implements AutoCloseable {
         rules.heal();
     }
 
-    /** Says that something happens to these requests. Those that are for no resource have an empty one. */
+    /** Selects the requests for a fault or a hook. A non-resource request has an empty resource. */
     public Requests on(Predicate<Call> which) {
         return new Requests(rules, which);
     }
 
     /**
-     * Says that something happens to the requests with a verb of a resource.
+     * Selects the requests with a verb and a resource, for a fault or a hook.
      *
      * @param verb as RBAC names it: {@code get}, {@code list}, {@code watch}, {@code create}, {@code update},
      *     {@code patch}, {@code delete}, {@code deletecollection}
@@ -146,12 +146,12 @@ public final class ApiProxy implements AutoCloseable {
         return on(call -> call.verb().equals(verb) && call.resource().equals(resource));
     }
 
-    /** Says that something happens to requests that may change something. */
+    /** Selects the mutating requests, for a fault or a hook. */
     public Requests onWrites() {
         return on(Call::mutating);
     }
 
-    /** Breaks off every connection; no request that arrives from now on gets through. */
+    /** Closes every connection. No later request is forwarded. */
     @Override
     public void close() {
         closed = true;

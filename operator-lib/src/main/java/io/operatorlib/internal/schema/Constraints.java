@@ -23,14 +23,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the annotations of a field add to its schema. */
+/** Adds the constraints from the annotations of a field to its schema. */
 final class Constraints {
     private Constraints() {}
 
     /**
-     * Adds them.
+     * Adds the constraints of a field.
      *
-     * @throws IllegalArgumentException if one of them does not go with the field's type
+     * @throws IllegalArgumentException if an annotation does not apply to the field's type
      */
     static void add(JsonObject schema, AnnotatedElement field, String path) {
         String type = Json.text(schema, "type");

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The changes from one definition to another; those of schemas are {@link SchemaDiff}'s. */
+/** The changes from one CRD to another. {@link SchemaDiff} compares their schemas. */
 public final class DefinitionDiff {
     private final JsonObject before;
     private final JsonObject after;
@@ -110,7 +110,7 @@ public final class DefinitionDiff {
         return strategy.isEmpty() ? "None" : strategy;
     }
 
-    /** How the webhook is called; without the authorities where those are left to another to write. */
+    /** The webhook's configuration, without the CA bundle if the desired CRD leaves that to another program. */
     private static JsonObject client(JsonObject conversion, JsonObject wished) {
         JsonObject client = Json.object(conversion, "webhook").deepCopy();
         if (Json.at(wished, "webhook", "clientConfig", "caBundle") == null) {

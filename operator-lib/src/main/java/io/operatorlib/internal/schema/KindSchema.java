@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * The schema of a whole object of a kind.
  *
- * @param hub whether it is stored as this: then it has conditions after Kubernetes' conventions
+ * @param hub whether this is the storage version, whose conditions follow Kubernetes' conventions
  * @param strict whether a spec is required
- * @param preserving whether the spec and the status keep what their types do not name
+ * @param preserving whether the spec and the status keep fields that their types do not have
  */
 public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean preserving) {
 
@@ -36,7 +36,7 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
         return tree;
     }
 
-    /** The paths of fields that only earlier releases of this library put into the schema: nobody ever read them. */
+    /** The paths of fields that only earlier releases of this library put into the schema. No operator read them. */
     public List<String> formerFields() {
         var schemas = new TypeSchemas();
         schemas.of(kind.spec(), "spec");
@@ -61,7 +61,7 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
         JsonObject status = kind.status() == Void.class
                 ? Json.parse("{\"type\":\"object\",\"properties\":{}}")
                 : schemas.of(kind.status(), "status");
-        // conditions are reported also where there is nothing else to report yet
+        // conditions are reported even before the rest of the status is known
         status.remove("required");
         var properties = status.getAsJsonObject("properties");
         if (properties == null) {

@@ -33,7 +33,7 @@ final class ListTypes {
         }
     }
 
-    // whether two elements are the same is decided by all that is in them
+    // the elements of a set are compared by their whole content
     private static void atomic(JsonObject items) {
         switch (Json.text(items, "type")) {
             case "object" -> items.addProperty("x-kubernetes-map-type", "atomic");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** The changes of the rules in the Common Expression Language; a rule is known by its expression. */
+/** The changes of the validation rules (CEL) of a schema. A rule is identified by its expression. */
 record RuleDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add) {
     static final String KEYWORD = "x-kubernetes-validations";
 

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes from one structural schema to another. What allows more is safe, what allows less is breaking, what means
- * something else is risky. A keyword that is not known here is risky where it differs.
+ * The changes from one structural schema to another. A change that allows more is safe. One that allows less is
+ * breaking. One that changes the meaning is risky, and so is any change of a keyword that this class does not know.
  */
 final class SchemaDiff {
     static final String PRESERVING = "x-kubernetes-preserve-unknown-fields";
@@ -22,7 +22,7 @@ final class SchemaDiff {
     private static final List<String> DOCUMENTING = List.of("description", "title", "example", "externalDocs");
     private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf", "not");
 
-    /** What is compared here, in {@link ValueDiff} or in {@link RuleDiff}. */
+    /** The keywords that this class, {@link ValueDiff} or {@link RuleDiff} compares. */
     private static final Set<String> KNOWN = known();
 
     private final String version;
@@ -47,7 +47,7 @@ final class SchemaDiff {
         changes.add(new CrdChange(impact, path.isEmpty() ? version : version + " " + path, what));
     }
 
-    /** Adds the changes from one schema to another, which stand at the path. */
+    /** Adds the changes between the two schemas at a path. */
     void compare(JsonObject old, JsonObject now, String path) {
         if (Json.equal(old, now)) {
             return;
@@ -137,7 +137,7 @@ final class SchemaDiff {
         }
     }
 
-    // the one that says again what the extension says
+    // ignores the anyOf that only repeats x-kubernetes-int-or-string
     private static @Nullable JsonElement junctor(JsonObject schema, String keyword) {
         return keyword.equals("anyOf") && Json.flag(schema, INT_OR_STRING) ? null : schema.get(keyword);
     }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a structural schema has against a value: types, required fields, enums, bounds, patterns, duplicates.
+ * Validates a value against a structural schema: types, required fields, enums, bounds, patterns, duplicates.
  *
  * <h2>Limits</h2>
  *
@@ -25,7 +25,7 @@ public final class SchemaObjections {
 
     private SchemaObjections() {}
 
-    /** The objections, each with the path of its field; none where the value fits. */
+    /** Returns the violations, each with the path of its field; empty if the value is valid. */
     public static List<String> to(JsonElement value, JsonObject schema) {
         var objections = new SchemaObjections();
         objections.check(value, schema, "");

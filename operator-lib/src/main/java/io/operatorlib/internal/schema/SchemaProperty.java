@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 record SchemaProperty(
         String name, Type type, AnnotatedElement annotations, boolean required, Optional<JsonElement> computedDefault) {
 
-    /** The type with the annotations at its parts. */
+    /** The type with the annotations of its type arguments. */
     AnnotatedType annotated() {
         return annotations instanceof Method method
                 ? method.getAnnotatedReturnType()

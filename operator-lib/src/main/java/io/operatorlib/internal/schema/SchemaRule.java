@@ -7,7 +7,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.List;
 
-/** One entry of {@code x-kubernetes-validations}; an empty text stands for an absent one. */
+/** One entry of {@code x-kubernetes-validations}. An empty string means that the field is absent. */
 public record SchemaRule(
         String expression,
         String message,

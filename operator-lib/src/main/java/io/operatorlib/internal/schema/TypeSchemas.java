@@ -50,8 +50,8 @@ import java.util.stream.Collectors;
 import kotlin.Metadata;
 
 /**
- * Makes structural schemas of Java types. A type that contains itself has none: it is refused with the way by which it
- * came back to itself.
+ * Generates structural schemas from Java types. A recursive type has no schema: it is refused, and the message names
+ * the types in the cycle.
  */
 public final class TypeSchemas {
     private static final String BYTE = "{'type':'integer','format':'int32','minimum':-128,'maximum':127}";
@@ -87,7 +87,7 @@ public final class TypeSchemas {
             Map.entry(
                     IntOrString.class,
                     "{'anyOf':[{'type':'integer'},{'type':'string'}],'x-kubernetes-int-or-string':true}"),
-            // the part of an embedded object's metadata that means something there
+            // the fields of the metadata that are meaningful in an embedded object
             Map.entry(
                     V1ObjectMeta.class,
                     "{'type':'object','properties':{'name':{'type':'string'},'namespace':{'type':'string'},"
@@ -121,7 +121,7 @@ public final class TypeSchemas {
     /**
      * The schema of a type.
      *
-     * @param path where it stands, for example {@code spec}
+     * @param path the path of the field, for example {@code spec}
      * @throws IllegalArgumentException if the type or an annotation has no schema that the API server accepts
      */
     public JsonObject of(Type type, String path) {
@@ -258,14 +258,14 @@ public final class TypeSchemas {
         boolean status = path.startsWith("status");
         Optional<Predicate<String>> reads = codec.membersRead(type);
         if (reads.isEmpty() && UnionShape.fits(raw)) {
-            return union(type, raw, path); // which says why it has no form in JSON
+            return union(type, raw, path); // throws with the reason why the type has no JSON form
         }
         if (reads.isEmpty() && !status) {
             throw new IllegalArgumentException(path + " is of type " + raw.getName() + ", which cannot be read from"
                     + " JSON: use a record, annotate an Immutables value with @Gson.TypeAdapters, or mark the field"
                     + " @PreserveUnknown and register a TypeAdapterFactory");
         }
-        // the operator writes the status, with the attributes that it derives; the engine does without a stored one
+        // The operator writes the status, including derived attributes. The engine does not need to read it back.
         Predicate<String> shows = status ? codec.membersWritten(type) : none -> false;
         var attributes = Attributes.of(type, codec, reads.orElse(anything -> true), shows);
         attributes.computed().forEach(name -> computed.add(path + "." + name));
@@ -307,7 +307,7 @@ public final class TypeSchemas {
         return schema;
     }
 
-    /** Adds what stands at the entries of a list or a map, for example {@code List<@MaxLength(63) String>}. */
+    /** Adds the constraints on the entries of a list or a map, for example {@code List<@MaxLength(63) String>}. */
     private static void entries(JsonObject schema, AnnotatedType type, String path) {
         if (!(type instanceof AnnotatedParameterizedType generic)) {
             return;

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of what a single value may be: enum, format, bounds, pattern, null. */
+/** The changes of the constraints on a single value: enum, format, bounds, pattern, null. */
 record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add) {
     private static final List<String> LOWER = List.of("minimum", "minLength", "minItems", "minProperties");
     private static final List<String> UPPER = List.of("maximum", "maxLength", "maxItems", "maxProperties");
@@ -71,7 +71,7 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         boolean wider = has.isEmpty()
                 || (had.equals("int32") && has.equals("int64"))
                 || (had.equals("float") && has.equals("double"))
-                // what every integer and every number is
+                // these formats allow every integer and every number
                 || (had.isEmpty() && (has.equals("int64") || has.equals("double")))
                 || (had.startsWith("int") && has.equals("double"));
         say(
@@ -81,7 +81,11 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
                         : "format " + had + (has.isEmpty() ? " removed" : " changed to " + has));
     }
 
-    /** @param towards the sign of a difference that narrows */
+    /**
+     * Compares one bound.
+     *
+     * @param towards the sign of a difference that narrows the bound
+     */
     private void bound(String keyword, String exclusive, int towards) {
         BigDecimal had = number(old, keyword);
         BigDecimal has = number(now, keyword);

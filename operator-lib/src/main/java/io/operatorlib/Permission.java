@@ -14,8 +14,8 @@ public interface Permission {
     Duration ask();
 
     /** The timeout for a write that begins now; see {@link ActionContext#timeout}. */
-    default Duration within(Duration wished) {
+    default Duration within(Duration requested) {
         Duration left = ask();
-        return left.compareTo(wished) < 0 ? left : wished;
+        return left.compareTo(requested) < 0 ? left : requested;
     }
 }

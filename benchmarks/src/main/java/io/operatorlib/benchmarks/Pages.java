@@ -30,8 +30,8 @@ import java.util.stream.IntStream;
 final class Pages implements AutoCloseable {
     private static final KindRef PAGES = KindRef.of(Ours.PAGE);
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
-    private static final int HANDS = 8;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int THREADS = 8;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final KubeClient client;
     private final RealScheduler scheduler = new RealScheduler();
@@ -85,10 +85,10 @@ final class Pages implements AutoCloseable {
     }
 
     private void inParallel(IntConsumer each) throws InterruptedException {
-        var hands = Executors.newFixedThreadPool(HANDS);
+        var pool = Executors.newFixedThreadPool(THREADS);
         try {
             List<Future<?>> all = IntStream.range(0, count)
-                    .<Future<?>>mapToObj(i -> hands.submit(() -> each.accept(i)))
+                    .<Future<?>>mapToObj(i -> pool.submit(() -> each.accept(i)))
                     .toList();
             for (Future<?> one : all) {
                 one.get();
@@ -96,7 +96,7 @@ final class Pages implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {
-            hands.shutdownNow();
+            pool.shutdownNow();
         }
     }
 
@@ -122,7 +122,7 @@ final class Pages implements AutoCloseable {
 
     /** Waits until every page's status has the desired text. Returns false after the timeout. */
     boolean awaitReady() throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
+        long end = scheduler.nanoTime() + TIMEOUT.toNanos();
         while (ready.get() < count) {
             if (scheduler.nanoTime() > end) {
                 return false;
@@ -142,7 +142,7 @@ final class Pages implements AutoCloseable {
         awaited = text;
         long began = scheduler.nanoTime();
         change(i, text);
-        written.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        written.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         return Duration.ofNanos(scheduler.nanoTime() - began);
     }
 

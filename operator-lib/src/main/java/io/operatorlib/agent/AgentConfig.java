@@ -119,7 +119,7 @@ public final class AgentConfig<T> {
         try {
             while (true) {
                 long ticket = gate.ticket();
-                look();
+                poll();
                 gate.await(ticket, PERIOD);
             }
         } catch (InterruptedException e) {
@@ -127,7 +127,7 @@ public final class AgentConfig<T> {
         }
     }
 
-    private void look() {
+    private void poll() {
         var request = ApiRequest.of(
                 ApiRequest.Method.GET, BuiltInKinds.of(V1ConfigMap.class).path(map));
         try {

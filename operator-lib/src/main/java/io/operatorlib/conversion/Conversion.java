@@ -27,24 +27,24 @@ import java.util.function.UnaryOperator;
  */
 public final class Conversion<S, T> {
     private final Kind<S, T> hub;
-    private final Shape shape;
+    private final SchemaNode schema;
     private final List<Spoke> spokes;
     private final String annotation;
     private final Codec codec;
     private final Converter converter;
 
-    private Conversion(Kind<S, T> hub, Shape shape, List<Spoke> spokes, String annotation, Codec codec) {
+    private Conversion(Kind<S, T> hub, SchemaNode schema, List<Spoke> spokes, String annotation, Codec codec) {
         this.hub = hub;
-        this.shape = shape;
+        this.schema = schema;
         this.spokes = List.copyOf(spokes);
         this.annotation = annotation;
         this.codec = codec;
-        this.converter = new Converter(hub, shape, this.spokes, annotation);
+        this.converter = new Converter(hub, schema, this.spokes, annotation);
     }
 
     /** A kind at the version that all others are converted to and from. */
     public static <S, T> Conversion<S, T> hub(Kind<S, T> kind) {
-        return new Conversion<>(kind, Shape.ofHub(kind), List.of(), kind.group() + "/conversion-data", new Codec());
+        return new Conversion<>(kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data", new Codec());
     }
 
     /** Adds a version with the same status type as the hub. */
@@ -92,16 +92,16 @@ public final class Conversion<S, T> {
 
     private Conversion<S, T> with(Kind<?, ?> kind, UnaryOperator<JsonObject> toHub, UnaryOperator<JsonObject> fromHub) {
         if (versions().contains(kind.version())) {
-            throw new IllegalArgumentException(kind + " is there twice");
+            throw new IllegalArgumentException(kind + " was added twice");
         }
         var all = new ArrayList<>(spokes);
-        all.add(new Spoke(kind, Shape.ofSpoke(hub, kind), toHub, fromHub));
-        return new Conversion<>(hub, shape, all, annotation, codec);
+        all.add(new Spoke(kind, SchemaNode.ofSpoke(hub, kind), toHub, fromHub));
+        return new Conversion<>(hub, schema, all, annotation, codec);
     }
 
     /** Sets the annotation for fields that a version cannot express. The default is {@code <group>/conversion-data}. */
     public Conversion<S, T> keepUnconvertible(String otherAnnotation) {
-        return new Conversion<>(hub, shape, spokes, otherAnnotation, codec);
+        return new Conversion<>(hub, schema, spokes, otherAnnotation, codec);
     }
 
     /** The kind at the version that all others are converted to and from. */

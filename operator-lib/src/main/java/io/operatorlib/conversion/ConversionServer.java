@@ -115,7 +115,7 @@ public record ConversionServer(
     public static ConversionServer at(String url, String secret) {
         URI uri = URI.create(url);
         if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
-            throw new IllegalArgumentException("the URL of a webhook begins with https: " + url);
+            throw new IllegalArgumentException("the URL of a webhook must begin with https: " + url);
         }
         var draft = new Draft();
         draft.port = uri.getPort() < 0 ? 443 : uri.getPort();

@@ -24,19 +24,19 @@ final class Converter {
     private static final Set<String> NOT_BODY = Set.of("apiVersion", "kind", "metadata");
 
     private final Kind<?, ?> hub;
-    private final Shape hubShape;
+    private final SchemaNode hubSchema;
     private final List<Spoke> spokes;
     private final String annotation;
 
-    Converter(Kind<?, ?> hub, Shape hubShape, List<Spoke> spokes, String annotation) {
+    Converter(Kind<?, ?> hub, SchemaNode hubSchema, List<Spoke> spokes, String annotation) {
         this.hub = hub;
-        this.hubShape = hubShape;
+        this.hubSchema = hubSchema;
         this.spokes = spokes;
         this.annotation = annotation;
     }
 
     /** An object without kind and metadata, and its preserved data. */
-    private record State(JsonObject body, Kept kept) {}
+    private record State(JsonObject body, PreservedData preserved) {}
 
     /**
      * Converts an object to another version.
@@ -54,7 +54,7 @@ final class Converter {
         if (from.equals(apiVersion)) {
             return object;
         }
-        var state = new State(body(object), Kept.read(object, annotation));
+        var state = new State(body(object), PreservedData.read(object, annotation));
         if (source.isPresent()) {
             state = toHub(source.get(), state);
         }
@@ -86,7 +86,7 @@ final class Converter {
 
     private JsonObject object(JsonObject original, String apiVersion, State state) {
         JsonObject metadata = Json.object(original, "metadata").deepCopy();
-        state.kept().write(metadata, annotation);
+        state.preserved().write(metadata, annotation);
         var object = new JsonObject();
         object.addProperty("apiVersion", apiVersion);
         object.addProperty("kind", hub.kind());
@@ -97,8 +97,8 @@ final class Converter {
 
     private State toHub(Spoke spoke, State written) {
         JsonObject plain = spoke.toHub().apply(written.body());
-        Kept others = written.kept().without(hub.version());
-        JsonObject base = written.kept().bodies().get(hub.version());
+        PreservedData others = written.preserved().without(hub.version());
+        JsonObject base = written.preserved().bodies().get(hub.version());
         JsonObject whole = plain;
         if (base != null) {
             try {
@@ -106,22 +106,22 @@ final class Converter {
                 if (Json.equal(shown, written.body())) {
                     return new State(base, others);
                 }
-                whole = Merge.objects(hubShape, base, spoke.toHub().apply(shown), plain);
+                whole = Merge.objects(hubSchema, base, spoke.toHub().apply(shown), plain);
             } catch (ConversionException e) {
                 whole = plain; // the preserved data does not convert: another client wrote the annotation
             }
         }
-        return new State(whole, noted(spoke, whole, written.body(), others));
+        return new State(whole, preserveIfLossy(spoke, whole, written.body(), others));
     }
 
     /** Preserves the written body, unless the hub's body converts back to it. */
-    private static Kept noted(Spoke spoke, JsonObject whole, JsonObject written, Kept others) {
-        return leadsBack(spoke, whole, written)
+    private static PreservedData preserveIfLossy(Spoke spoke, JsonObject whole, JsonObject written, PreservedData others) {
+        return convertsBack(spoke, whole, written)
                 ? others.without(spoke.version())
                 : others.with(spoke.version(), written);
     }
 
-    private static boolean leadsBack(Spoke spoke, JsonObject whole, JsonObject written) {
+    private static boolean convertsBack(Spoke spoke, JsonObject whole, JsonObject written) {
         try {
             return Json.equal(spoke.fromHub().apply(whole), written);
         } catch (ConversionException e) {
@@ -130,33 +130,33 @@ final class Converter {
     }
 
     private State fromHub(Spoke spoke, State whole) {
-        JsonObject shown = shown(spoke, whole.body(), whole.kept());
-        Kept others = whole.kept().without(spoke.version());
-        return comesBack(spoke, whole, shown, others)
+        JsonObject shown = shown(spoke, whole.body(), whole.preserved());
+        PreservedData others = whole.preserved().without(spoke.version());
+        return roundTrips(spoke, whole, shown, others)
                 ? new State(shown, others)
-                : new State(shown, whole.kept().with(hub.version(), whole.body()));
+                : new State(shown, whole.preserved().with(hub.version(), whole.body()));
     }
 
-    private static boolean comesBack(Spoke spoke, State whole, JsonObject shown, Kept others) {
+    private static boolean roundTrips(Spoke spoke, State whole, JsonObject shown, PreservedData others) {
         try {
             JsonObject back = spoke.toHub().apply(shown);
             return Json.equal(back, whole.body())
-                    && noted(spoke, back, shown, others).same(whole.kept());
+                    && preserveIfLossy(spoke, back, shown, others).same(whole.preserved());
         } catch (ConversionException e) {
             return false;
         }
     }
 
     /** The body that a client of a spoke sees: the hub's content, merged into what was last written in that version. */
-    private JsonObject shown(Spoke spoke, JsonObject whole, Kept kept) {
+    private JsonObject shown(Spoke spoke, JsonObject whole, PreservedData preserved) {
         JsonObject plain = spoke.fromHub().apply(whole);
-        JsonObject once = kept.bodies().get(spoke.version());
-        if (once == null) {
+        JsonObject lastWritten = preserved.bodies().get(spoke.version());
+        if (lastWritten == null) {
             return plain;
         }
         try {
             return Merge.objects(
-                    spoke.shape(), once, spoke.fromHub().apply(spoke.toHub().apply(once)), plain);
+                    spoke.schema(), lastWritten, spoke.fromHub().apply(spoke.toHub().apply(lastWritten)), plain);
         } catch (ConversionException e) {
             return plain; // the preserved data does not convert: another client wrote the annotation
         }

@@ -35,25 +35,25 @@ final class Merge {
     private Merge() {}
 
     /** Returns the merged object. */
-    static JsonObject objects(Shape shape, JsonObject base, JsonObject shown, JsonObject written) {
-        return members(shape, base, shown, written);
+    static JsonObject objects(SchemaNode schema, JsonObject base, JsonObject shown, JsonObject written) {
+        return members(schema, base, shown, written);
     }
 
     private static @Nullable JsonElement values(
-            Shape shape, @Nullable JsonElement base, @Nullable JsonElement shown, @Nullable JsonElement written) {
+            SchemaNode schema, @Nullable JsonElement base, @Nullable JsonElement shown, @Nullable JsonElement written) {
         if (Json.equal(shown, written)) {
             return base == null ? null : base.deepCopy();
         }
         if (base instanceof JsonObject whole) {
             if (written == null) {
-                return left(shape, whole, object(shown));
+                return remainder(schema, whole, object(shown));
             }
-            if (written instanceof JsonObject wish) {
-                return members(shape, whole, object(shown), wish);
+            if (written instanceof JsonObject edited) {
+                return members(schema, whole, object(shown), edited);
             }
         }
         if (base instanceof JsonArray whole && (written == null || written instanceof JsonArray)) {
-            JsonArray merged = entries(shape, whole, array(shown), array(written));
+            JsonArray merged = entries(schema, whole, array(shown), array(written));
             if (merged != null) {
                 return merged.isEmpty() && written == null ? null : merged;
             }
@@ -69,12 +69,12 @@ final class Merge {
         return value instanceof JsonArray array ? array : new JsonArray();
     }
 
-    private static JsonObject members(Shape shape, JsonObject base, JsonObject shown, JsonObject written) {
+    private static JsonObject members(SchemaNode schema, JsonObject base, JsonObject shown, JsonObject written) {
         var names = new LinkedHashSet<>(base.keySet());
         names.addAll(written.keySet());
         var merged = new JsonObject();
         for (String name : names) {
-            JsonElement value = values(shape.member(name), base.get(name), shown.get(name), written.get(name));
+            JsonElement value = values(schema.member(name), base.get(name), shown.get(name), written.get(name));
             if (value != null) {
                 merged.add(name, value);
             }
@@ -83,28 +83,28 @@ final class Merge {
     }
 
     /** The remainder of an object after the client has deleted all members that it saw. */
-    private static @Nullable JsonObject left(Shape shape, JsonObject base, JsonObject shown) {
-        JsonObject left = members(shape, base, shown, new JsonObject());
-        boolean itself = shape.required().stream().anyMatch(name -> base.has(name) && !left.has(name));
-        return left.isEmpty() || itself ? null : left;
+    private static @Nullable JsonObject remainder(SchemaNode schema, JsonObject base, JsonObject shown) {
+        JsonObject left = members(schema, base, shown, new JsonObject());
+        boolean deleted = schema.required().stream().anyMatch(name -> base.has(name) && !left.has(name));
+        return left.isEmpty() || deleted ? null : left;
     }
 
     /** Merges the entries of a list with keys. Returns null if the list is atomic. */
-    private static @Nullable JsonArray entries(Shape shape, JsonArray base, JsonArray shown, JsonArray written) {
-        List<String> keys = shape.keys();
+    private static @Nullable JsonArray entries(SchemaNode schema, JsonArray base, JsonArray shown, JsonArray written) {
+        List<String> keys = schema.keys();
         if (keys.isEmpty()) {
             return null;
         }
         var whole = byKey(keys, base);
         var seen = byKey(keys, shown);
-        var wish = byKey(keys, written);
-        if (whole == null || seen == null || wish == null) {
+        var edited = byKey(keys, written);
+        if (whole == null || seen == null || edited == null) {
             return null;
         }
-        var order = new ArrayList<>(wish.keySet());
+        var order = new ArrayList<>(edited.keySet());
         int place = 0;
         for (String key : whole.keySet()) {
-            if (wish.containsKey(key)) {
+            if (edited.containsKey(key)) {
                 place = order.indexOf(key) + 1;
             } else if (!seen.containsKey(key)) {
                 order.add(place++, key);
@@ -112,12 +112,12 @@ final class Merge {
         }
         var merged = new JsonArray();
         for (String key : order) {
-            JsonObject entry = wish.get(key);
+            JsonObject entry = edited.get(key);
             JsonObject before = whole.get(key);
             merged.add(
                     entry == null || before == null
                             ? (entry == null ? object(before) : entry).deepCopy()
-                            : members(shape.entry(), before, object(seen.get(key)), entry));
+                            : members(schema.entry(), before, object(seen.get(key)), entry));
         }
         return merged;
     }

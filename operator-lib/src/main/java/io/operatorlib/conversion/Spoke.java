@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * A version that is not the hub, with its conversion functions to the hub and back. The functions work on an object
  * without its kind and its metadata.
  */
-record Spoke(Kind<?, ?> kind, Shape shape, UnaryOperator<JsonObject> toHub, UnaryOperator<JsonObject> fromHub) {
+record Spoke(Kind<?, ?> kind, SchemaNode schema, UnaryOperator<JsonObject> toHub, UnaryOperator<JsonObject> fromHub) {
 
     String version() {
         return kind.version();
@@ -47,12 +47,12 @@ record Spoke(Kind<?, ?> kind, Shape shape, UnaryOperator<JsonObject> toHub, Unar
     }
 
     private interface Work {
-        JsonObject done();
+        JsonObject run();
     }
 
     private static JsonObject guarded(Work work) {
         try {
-            return work.done();
+            return work.run();
         } catch (ConversionException e) {
             throw e;
         } catch (CodecException e) {

@@ -82,7 +82,7 @@ final class Trees {
         }
         throw new ConversionException(
                 "",
-                "a converter put a " + value.getClass().getName() + " into a tree: only maps, lists, texts, numbers"
-                        + " and truth values are JSON");
+                "a converter put a " + value.getClass().getName() + " into a tree: only maps, lists, strings, numbers"
+                        + " and booleans are JSON");
     }
 }

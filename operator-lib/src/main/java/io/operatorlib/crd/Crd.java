@@ -75,7 +75,7 @@ public final class Crd {
     public static Crd hub(CrdVersion version) {
         Kind<?, ?> kind = version.kind();
         if (kind.group().isEmpty() || !kind.group().contains(".")) {
-            throw new IllegalArgumentException("the group of a custom resource has a dot in it: " + kind);
+            throw new IllegalArgumentException("the group of a custom resource must contain a dot: " + kind);
         }
         version.tree(true); // reports a type without a schema at the line that declares the CRD
         return new Crd(version, new Settings());
@@ -101,10 +101,10 @@ public final class Crd {
         if (!(kind.plural() + "." + kind.group()).equals(name())
                 || !kind.kind().equals(kind().kind())
                 || kind.namespaced() != kind().namespaced()) {
-            throw new IllegalArgumentException(kind + " is no version of " + kind());
+            throw new IllegalArgumentException(kind + " is not a version of " + kind());
         }
         if (versions().stream().anyMatch(known -> known.kind().version().equals(kind.version()))) {
-            throw new IllegalArgumentException(kind + " is there twice");
+            throw new IllegalArgumentException(kind + " was added twice");
         }
         version.tree(false);
         return with(it -> it.spokes = CrdVersion.plus(it.spokes, version));

@@ -85,7 +85,7 @@ final class CrdClient {
     }
 
     /** Tells whether a write was refused because another client wrote first. */
-    static boolean outrun(ApiException e) {
+    static boolean lostRace(ApiException e) {
         return e.conflict()
                 || (e.code() == 422
                         && e.causes().stream().anyMatch(cause -> cause.field().equals("metadata.resourceVersion")));
@@ -123,7 +123,7 @@ final class CrdClient {
     private boolean changes(LiveCrd known, String from, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, from, atMost)) {
             ApiWatch.Next next = watch.next(atMost);
-            while (next instanceof ApiWatch.Line line && saysNothing(line.json(), known)) {
+            while (next instanceof ApiWatch.Line line && isNoChange(line.json(), known)) {
                 next = watch.next(atMost);
             }
             return !(next instanceof ApiWatch.Ended)
@@ -138,7 +138,7 @@ final class CrdClient {
         return client.watch(ListQuery.all(CRDS).where("metadata.name=" + name), from, atMost);
     }
 
-    private static boolean saysNothing(String line, LiveCrd known) {
+    private static boolean isNoChange(String line, LiveCrd known) {
         return line.startsWith(BOOKMARK)
                 || (line.startsWith(ADDED)
                         && Json.text(Json.parse(line), "object", "metadata", "resourceVersion")

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *  COMPLETE ── lacks something that was there ──▶ INCOMPLETE ── policy APPLY ──▶ restored ──────┐
  *   │  ▲                                               └──── otherwise: until someone restores it ─┤
- *   │  └────────────────────────────── after {@link CrdRegistrar#SETTLED} ───────────────────────────┘
+ *   │  └────────────────────────────── after {@link CrdRegistrar#PROPAGATION_DELAY} ─────────────────┘
  *   └── deleted with all its objects ──▶ MISSING ── {@link #AFTER_DELETION}, policy APPLY ──▶ created ──▶ COMPLETE
  * </pre>
  *
@@ -39,18 +39,18 @@ public final class CrdFollower {
     static final Duration AFTER_DELETION = Duration.ofSeconds(30);
 
     /** A connection may break without notice: the CRD is read again after this time. */
-    private static final Duration LOOK_AGAIN = Duration.ofMinutes(5);
+    private static final Duration REREAD_AFTER = Duration.ofMinutes(5);
 
     /** The pause after a failed request, and between two reads of a missing CRD. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** A program that replaces a CRD twice within this time is likely to do it again. */
-    private static final Duration SOON_AGAIN = Duration.ofMinutes(15);
+    private static final Duration REPEAT_WINDOW = Duration.ofMinutes(15);
 
     /** The longest pause is 2^8 s, or four minutes: conflicts with a persistent tool are rare, but restores go on. */
-    private static final int MOST_DOUBLINGS = 8;
+    private static final int MAX_DOUBLINGS = 8;
 
-    private static final String NOT_ALLOWED = "this operator may not do it";
+    private static final String NOT_ALLOWED = "the operator has no permission to write it";
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdFollower.class);
 
@@ -113,7 +113,7 @@ public final class CrdFollower {
                 if (live.isEmpty()) {
                     known = absent(crd, source, known);
                 } else {
-                    known = look(crd, source, live.get(), known);
+                    known = check(crd, source, live.get(), known);
                 }
             } catch (ApiException e) {
                 if (e.code() == 403) {
@@ -127,21 +127,21 @@ public final class CrdFollower {
         }
     }
 
-    private Known look(Crd crd, Source source, LiveCrd live, Known known) throws InterruptedException {
-        Known now = judged(crd, live, known);
+    private Known check(Crd crd, Source source, LiveCrd live, Known known) throws InterruptedException {
+        Known now = compare(crd, live, known);
         if (now.complete() || live.terminating()) {
             if (now.complete() && !known.complete()) {
-                scheduler.sleep(CrdRegistrar.SETTLED);
+                scheduler.sleep(CrdRegistrar.PROPAGATION_DELAY);
                 listener.complete();
             }
-            client.awaitChange(live, LOOK_AGAIN, scheduler);
+            client.awaitChange(live, REREAD_AFTER, scheduler);
             return now.complete() ? now : known;
         }
         boolean first = known.needed().isEmpty();
         listener.incomplete("");
         String lost = CrdCompatibility.between(now.needed(), live.json()).summary(Impact.BREAKING);
         LOG.error(
-                "a CRD was changed and lacks something crd={} by={} lost=\"{}\"", crd, live.author(fieldManager), lost);
+                "a CRD was changed and lacks something that it had crd={} by={} lost=\"{}\"", crd, live.author(fieldManager), lost);
         Optional<String> obstacle = policy == CrdPolicy.APPLY ? restore(crd, source, live) : Optional.of("");
         if (first && obstacle.equals(Optional.of(NOT_ALLOWED))) {
             listener.complete();
@@ -149,17 +149,17 @@ public final class CrdFollower {
         }
         if (obstacle.isPresent()) {
             listener.incomplete("the CRD " + crd.name() + " was changed by " + live.author(fieldManager)
-                    + " and lacks what objects"
-                    + " may have: " + lost + ". No object of its kind is reconciled, because each write would remove"
-                    + " that: apply the CRD of this release again"
+                    + " and lacks what stored objects may use: " + lost
++ ". No object of its kind is reconciled, because each write would remove that data:"
++ " apply the CRD of this release again"
                     + (obstacle.get().isEmpty() ? "" : " (" + obstacle.get() + ")"));
-            client.awaitChange(live, LOOK_AGAIN, scheduler);
+            client.awaitChange(live, REREAD_AFTER, scheduler);
         }
         return now;
     }
 
     /** Compares the live CRD with what the operator needs. At startup that may be less than its own CRD has. */
-    private Known judged(Crd crd, LiveCrd live, Known known) {
+    private Known compare(Crd crd, LiveCrd live, Known known) {
         JsonObject own = crd.tree();
         if (CrdCompatibility.between(own, live.json()).compatible()) {
             return new Known(own, true);
@@ -178,13 +178,13 @@ public final class CrdFollower {
 
     /** Restores the CRD, after a pause if it was restored recently. Returns the reason if that is not possible. */
     private Optional<String> restore(Crd crd, Source source, LiveCrd live) throws InterruptedException {
-        boolean again = restored > 0 && scheduler.nanoTime() - lastRestored < SOON_AGAIN.toNanos();
+        boolean again = restored > 0 && scheduler.nanoTime() - lastRestored < REPEAT_WINDOW.toNanos();
         restored = again ? restored + 1 : 1;
         if (again) {
-            var pause = Duration.ofSeconds(1L << Math.min(restored - 1, MOST_DOUBLINGS));
+            var pause = Duration.ofSeconds(1L << Math.min(restored - 1, MAX_DOUBLINGS));
             listener.incomplete("the CRD " + crd.name() + " was replaced by " + live.author(fieldManager) + " for the "
                     + restored + "th time and is restored in " + pause.toSeconds()
-                    + " s: make it apply the CRD of this release");
+                    + " s: make that program apply the CRD of this release");
             scheduler.sleep(pause);
         }
         try {
@@ -194,10 +194,10 @@ public final class CrdFollower {
         } finally {
             lastRestored = scheduler.nanoTime();
         }
-        boolean helped = client.find(crd)
+        boolean changed = client.find(crd)
                 .filter(now -> !now.resourceVersion().equals(live.resourceVersion()))
                 .isPresent();
-        return helped ? Optional.empty() : Optional.of(NOT_ALLOWED);
+        return changed ? Optional.empty() : Optional.of(NOT_ALLOWED);
     }
 
     private Known absent(Crd crd, Source source, Known known) throws InterruptedException {

@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
  * <h2>Flow</h2>
  *
  * <pre>
- *  read ─ not there ─────────────────────▶ create ──────────────────┐
+ *  read ─ missing ───────────────────────▶ create ──────────────────┐
  *    ├─── the same ─────────────────────────────────────────────────┤
  *    ├─── of a newer release ──▶ serves our version? ── yes ────────┼─▶ wait for NamesAccepted and Established
  *    ├─── safe or risky changes ─────────▶ apply to what was read ──┘
- *    ├─── breaking changes, or another's without a schema ─▶ refuse, and name what is in the way
+ *    ├─── breaking changes, or a foreign CRD without a schema ─▶ refuse, with the reason
  *    └─── may not be read or written, or the policy is to check ─▶ is our version served? ── yes ──▶ done
  * </pre>
  *
@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class CrdRegistrar {
     /** An API server establishes a CRD within seconds. One that is starting needs about half a minute. */
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** A watch may break unnoticed, so the CRD is read again after this time. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(5);
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
@@ -47,7 +47,7 @@ public final class CrdRegistrar {
      * API servers learn of a changed CRD by a watch, so within milliseconds, unless they are busy. Until then they
      * prune the new fields from the objects that they send and store.
      */
-    static final Duration SETTLED = Duration.ofSeconds(1);
+    static final Duration PROPAGATION_DELAY = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdRegistrar.class);
 
@@ -78,13 +78,13 @@ public final class CrdRegistrar {
      *     safe
      */
     public void register(Crd crd) throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
+        long end = scheduler.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             String waitingFor;
             Duration pause;
             try {
-                Optional<LiveCrd> live = settled(crd);
-                Optional<String> missing = live.isEmpty() ? Optional.empty() : awaited(live.get(), end);
+                Optional<LiveCrd> live = ensure(crd);
+                Optional<String> missing = live.isEmpty() ? Optional.empty() : awaitServed(live.get(), end);
                 if (missing.isEmpty()) {
                     return;
                 }
@@ -94,23 +94,23 @@ public final class CrdRegistrar {
                 waitingFor = String.valueOf(e.getMessage());
                 pause = AFTER_FAILURE;
             } catch (ApiException e) {
-                boolean outrun = CrdClient.outrun(e);
-                if (!outrun && e.code() != 429 && e.code() < 500) {
-                    throw new CrdException("the API refuses the definition " + crd + ": " + e.status(), e);
+                boolean lostRace = CrdClient.lostRace(e);
+                if (!lostRace && e.code() != 429 && e.code() < 500) {
+                    throw new CrdException("the API server refuses the CRD " + crd + ": " + e.status(), e);
                 }
                 waitingFor = e.status();
-                pause = outrun ? Duration.ZERO : e.retryAfter().orElse(AFTER_FAILURE);
+                pause = lostRace ? Duration.ZERO : e.retryAfter().orElse(AFTER_FAILURE);
             }
             if (scheduler.nanoTime() - end >= 0) {
                 throw new CrdException(
-                        "the definition " + crd + " is not served after " + PATIENCE + ": " + waitingFor);
+                        "the CRD " + crd + " is not served after " + TIMEOUT + ": " + waitingFor);
             }
             scheduler.sleep(pause);
         }
     }
 
     /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
-    private Optional<LiveCrd> settled(Crd crd) throws InterruptedException {
+    private Optional<LiveCrd> ensure(Crd crd) throws InterruptedException {
         Optional<LiveCrd> seen;
         try {
             seen = client.find(crd);
@@ -118,40 +118,40 @@ public final class CrdRegistrar {
             if (e.code() != 403) {
                 throw e;
             }
-            leave(crd, "it may not be read: " + e.status(), client.served(crd.kind()));
+            keepExisting(crd, "it may not be read: " + e.status(), client.served(crd.kind()));
             return Optional.empty();
         }
         if (seen.isEmpty()) {
-            return Optional.of(written(crd, seen));
+            return Optional.of(write(crd, seen));
         }
         LiveCrd live = seen.get();
         CrdCompatibility report = CrdCompatibility.between(live.json(), crd);
-        if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.unclaimed(crd))) {
+        if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsReleaseUpdate(crd))) {
             return seen;
         }
         if (live.newerThan(crd)) {
-            leave(crd, "it is of a newer release, " + live.release().orElseThrow(), serves(live, crd));
+            keepExisting(crd, "it is of a newer release, " + live.release().orElseThrow(), serves(live, crd));
             return seen;
         }
         if (policy != CrdPolicy.APPLY || !client.mayWrite(crd)) {
-            LOG.warn("the definition differs crd={} changes=\"{}\"", crd, report.summary(Impact.values()));
-            leave(
+            LOG.warn("the CRD differs crd={} changes=\"{}\"", crd, report.summary(Impact.values()));
+            keepExisting(
                     crd,
                     policy == CrdPolicy.APPLY ? "it may not be written" : "the policy is " + policy,
                     serves(live, crd));
             print(crd);
             return seen;
         }
-        new Refusals(client, crd).check(live, report);
+        new ReplacementCheck(client, crd).check(live, report);
         if (!report.changes(Impact.RISKY).isEmpty()) {
             LOG.warn(
-                    "the definition changes what objects mean crd={} changes=\"{}\"",
+                    "the CRD changes the meaning of stored objects crd={} changes=\"{}\"",
                     crd,
                     report.summary(Impact.RISKY));
         }
-        LiveCrd now = written(crd, seen);
+        LiveCrd now = write(crd, seen);
         if (!report.unchanged()) {
-            scheduler.sleep(SETTLED);
+            scheduler.sleep(PROPAGATION_DELAY);
         }
         return Optional.of(now);
     }
@@ -160,21 +160,21 @@ public final class CrdRegistrar {
         return live.serves(crd.kind().version());
     }
 
-    private LiveCrd written(Crd crd, Optional<LiveCrd> seen) {
+    private LiveCrd write(Crd crd, Optional<LiveCrd> seen) {
         if (policy != CrdPolicy.APPLY) {
             print(crd);
-            leave(crd, "the policy is " + policy, false);
+            keepExisting(crd, "the policy is " + policy, false);
         }
         try {
             LiveCrd now = seen.map(live -> client.replace(crd, live)).orElseGet(() -> client.create(crd));
             LOG.info(
-                    "the definition is in place crd={} release={}",
+                    "the CRD was applied crd={} release={}",
                     crd,
                     crd.release().map(Release::text).orElse(""));
             return now;
         } catch (ApiException e) {
             if (e.code() == 403) {
-                leave(crd, "it may not be written: " + e.status(), false);
+                keepExisting(crd, "it may not be written: " + e.status(), false);
             }
             throw e;
         }
@@ -182,26 +182,26 @@ public final class CrdRegistrar {
 
     private void print(Crd crd) {
         if (policy == CrdPolicy.PRINT) {
-            LOG.info("the definition to apply crd={}\n{}", crd, crd.yaml());
+            LOG.info("the CRD to apply crd={}\n{}", crd, crd.yaml());
         }
     }
 
     /** Continues with the existing CRD if it serves the operator's version, and throws otherwise. */
-    private static void leave(Crd crd, String why, boolean served) {
+    private static void keepExisting(Crd crd, String reason, boolean served) {
         if (!served) {
-            throw new CrdException("the definition " + crd + " is not there, or does not serve that version, and it is"
-                    + " left so, as " + why + "; apply it with kubectl, or grant the operator to patch"
+            throw new CrdException("the CRD " + crd + " does not exist or does not serve that version, and is not"
++ " applied because " + reason + "; apply it with kubectl, or allow the operator to patch"
                     + " customresourcedefinitions");
         }
-        LOG.warn("the definition is left as it is crd={} why=\"{}\"", crd, why);
+        LOG.warn("the CRD is left unchanged crd={} why=\"{}\"", crd, reason);
     }
 
     /** Waits until a CRD is served. Returns what is still missing if the caller has to read the CRD again. */
-    private Optional<String> awaited(LiveCrd live, long end) throws InterruptedException {
+    private Optional<String> awaitServed(LiveCrd live, long end) throws InterruptedException {
         LiveCrd now = live;
         Optional<String> missing = now.missing();
         while (missing.isPresent() && scheduler.nanoTime() - end < 0) {
-            Optional<LiveCrd> next = client.next(now, LOOK_AGAIN);
+            Optional<LiveCrd> next = client.next(now, REREAD_AFTER);
             if (next.isEmpty()) {
                 return missing;
             }

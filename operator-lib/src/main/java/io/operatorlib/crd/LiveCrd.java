@@ -24,7 +24,7 @@ record LiveCrd(JsonObject json) {
     }
 
     /** Tells whether the release annotation is missing, or older than the release of the given CRD. */
-    boolean unclaimed(Crd crd) {
+    boolean needsReleaseUpdate(Crd crd) {
         return crd.release()
                 .filter(ours ->
                         release().filter(known -> known.compareTo(ours) >= 0).isEmpty())
@@ -48,10 +48,10 @@ record LiveCrd(JsonObject json) {
     }
 
     /** A copy with the schemas and subresources of another CRD. The names, the scope and the versions stay. */
-    JsonObject described(JsonObject other) {
-        JsonObject described = json.deepCopy();
-        Json.object(described, "spec").remove("preserveUnknownFields");
-        for (JsonObject version : Json.objects(described, "spec", "versions")) {
+    JsonObject withSchemasOf(JsonObject other) {
+        JsonObject withSchemasOf = json.deepCopy();
+        Json.object(withSchemasOf, "spec").remove("preserveUnknownFields");
+        for (JsonObject version : Json.objects(withSchemasOf, "spec", "versions")) {
             Json.objects(other, "spec", "versions").stream()
                     .filter(known -> Json.text(known, "name").equals(Json.text(version, "name")))
                     .forEach(known -> {
@@ -59,7 +59,7 @@ record LiveCrd(JsonObject json) {
                         version.add("subresources", known.get("subresources"));
                     });
         }
-        return described;
+        return withSchemasOf;
     }
 
     /** Tells whether it is being deleted, and still exists because of its objects. */
@@ -89,7 +89,7 @@ record LiveCrd(JsonObject json) {
     Optional<String> missing() {
         var names = condition("NamesAccepted");
         if (Json.text(names, "status").equals("False")) {
-            throw new CrdException("the names of the definition " + Json.text(json, "metadata", "name") + " are taken: "
+            throw new CrdException("the names of the CRD " + Json.text(json, "metadata", "name") + " are taken: "
                     + Json.text(names, "message"));
         }
         if (!Json.text(names, "status").equals("True")) {

@@ -42,7 +42,7 @@ record Release(String text, List<Long> numbers, List<String> preview) implements
             return Boolean.compare(preview.isEmpty(), other.preview.isEmpty());
         }
         for (int i = 0; i < Math.min(preview.size(), other.preview.size()); i++) {
-            int order = word(preview.get(i), other.preview.get(i));
+            int order = compareIdentifiers(preview.get(i), other.preview.get(i));
             if (order != 0) {
                 return order;
             }
@@ -55,7 +55,7 @@ record Release(String text, List<Long> numbers, List<String> preview) implements
     }
 
     // numeric identifiers are compared by value, and come before all others
-    private static int word(String a, String b) {
+    private static int compareIdentifiers(String a, String b) {
         boolean first = a.matches("\\d{1,18}");
         boolean second = b.matches("\\d{1,18}");
         if (first && second) {

@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *  other versions in status.storedVersions? ── no ──▶ done
- *    │ yes: wait until every API server knows the definition
+ *    │ yes: wait until every API server knows the CRD
  *    ▼
- *  read a page ──▶ write each of its objects as it is ──▶ note the next page in the definition ──┐
+ *  read a page ──▶ write each of its objects as it is ──▶ record the next page in the CRD ───────┐
  *    ▲                                                                                            │
  *    └──────────────────────────────── there is a next page ◀────────────────────────────────────┤
- *  status.storedVersions = [that version] ◀── no object was refused, the definition is unchanged ◀┘
+ *  status.storedVersions = [that version] ◀── no object was refused, the CRD is unchanged ◀───────┘
  * </pre>
  *
  * <h2>Guarantees</h2>
@@ -52,7 +52,7 @@ public final class StorageMigration {
     private static final int PAGE = 100;
 
     /** The time that several API servers may need until each uses the storage version of a changed CRD. */
-    private static final Duration SETTLED = Duration.ofSeconds(5);
+    private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(5);
 
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(5);
 
@@ -62,7 +62,7 @@ public final class StorageMigration {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
     /** The number of objects that a report names: enough to see what they have in common. */
-    private static final int NAMED = 20;
+    private static final int MAX_NAMED = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageMigration.class);
 
@@ -99,7 +99,7 @@ public final class StorageMigration {
         var tally = new Tally();
         String to = crd.kind().version();
         while (true) {
-            JsonObject live = again(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = withRetries(() -> client.get(CrdClient.CRDS, key));
             boolean complete = stored(live).equals(List.of(to));
             if (complete || !storage(live).equals(to)) {
                 return tally.report(complete);
@@ -107,17 +107,17 @@ public final class StorageMigration {
             var begun = MigrationProgress.in(live, to);
             if (begun.isEmpty()) {
                 LOG.info("storage migration begins crd={} stored={}", crd, stored(live));
-                scheduler.sleep(SETTLED);
-                note(key, MigrationProgress.beginning(live, to).text());
+                scheduler.sleep(PROPAGATION_DELAY);
+                recordProgress(key, MigrationProgress.beginning(live, to).text());
             }
-            var ended = pages(crd, begun.orElseGet(() -> MigrationProgress.beginning(live, to)), tally);
+            var ended = rewritePages(crd, begun.orElseGet(() -> MigrationProgress.beginning(live, to)), tally);
             if (ended.refused() > 0) {
-                note(key, null);
+                recordProgress(key, null);
                 LOG.error("storage migration ends incomplete crd={} refused={}", crd, ended.refused());
                 return tally.report(false);
             }
-            if (shortened(key, ended)) {
-                note(key, null);
+            if (shortenStoredVersions(key, ended)) {
+                recordProgress(key, null);
                 LOG.info("storage migration is complete crd={} written={}", crd, tally.written);
                 return tally.report(true);
             }
@@ -133,34 +133,34 @@ public final class StorageMigration {
             return new Report(complete, written, refused);
         }
 
-        void refused(String objection) {
-            if (refused.size() < NAMED) {
-                refused.add(objection);
+        void refused(String refusal) {
+            if (refused.size() < MAX_NAMED) {
+                refused.add(refusal);
             }
         }
     }
 
     /** Rewrites all objects, starting at the given page. */
-    private MigrationProgress pages(Crd crd, MigrationProgress from, Tally tally) throws InterruptedException {
+    private MigrationProgress rewritePages(Crd crd, MigrationProgress from, Tally tally) throws InterruptedException {
         var key = new ResourceKey("", crd.name());
         var progress = from;
         while (true) {
             JsonObject page = page(crd, progress.next());
             int refused = 0;
             for (JsonObject object : Json.objects(page, "items")) {
-                Optional<String> objection = rewrite(crd, object);
+                Optional<String> refusal = rewrite(crd, object);
                 tally.written++;
-                if (objection.isPresent()) {
+                if (refusal.isPresent()) {
                     refused++;
-                    tally.refused(objection.get());
-                    LOG.warn("an object is not migrated crd={} object={}", crd, objection.get());
+                    tally.refused(refusal.get());
+                    LOG.warn("an object is not migrated crd={} object={}", crd, refusal.get());
                 }
             }
             progress = progress.at(Json.text(page, "metadata", "continue"), refused);
             if (progress.next().isEmpty()) {
                 return progress;
             }
-            note(key, progress.text());
+            recordProgress(key, progress.text());
         }
     }
 
@@ -183,14 +183,14 @@ public final class StorageMigration {
                         ApiRequest.Method.GET, KindRef.of(crd.kind()).collection(""))
                 .with("limit", String.valueOf(PAGE));
         try {
-            return again(() -> client.send(token.isEmpty() ? request : request.with("continue", token)));
+            return withRetries(() -> client.send(token.isEmpty() ? request : request.with("continue", token)));
         } catch (ApiException e) {
             if (token.isEmpty() || !e.expired()) {
                 throw e;
             }
             // Objects that were created since then have the new version, so a list of a later moment serves as well.
             String other = e.continuation();
-            return again(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
+            return withRetries(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
         }
     }
 
@@ -199,11 +199,11 @@ public final class StorageMigration {
         var meta = new JsonObject();
         meta.addProperty("uid", Json.uid(object));
         meta.addProperty("resourceVersion", Json.resourceVersion(object));
-        var nothing = new JsonObject();
-        nothing.add("metadata", meta);
+        var emptyPatch = new JsonObject();
+        emptyPatch.add("metadata", meta);
         long began = scheduler.nanoTime();
         try {
-            again(() -> client.mergePatch(KindRef.of(crd.kind()), Json.key(object), nothing, fieldManager));
+            withRetries(() -> client.mergePatch(KindRef.of(crd.kind()), Json.key(object), emptyPatch, fieldManager));
             return Optional.empty();
         } catch (ApiException e) {
             return e.conflict() || e.notFound() ? Optional.empty() : Optional.of(Json.key(object) + ": " + e.status());
@@ -214,9 +214,9 @@ public final class StorageMigration {
     }
 
     /** Reduces {@code status.storedVersions} to the new version. Returns false if the CRD has changed meanwhile. */
-    private boolean shortened(ResourceKey key, MigrationProgress progress) throws InterruptedException {
+    private boolean shortenStoredVersions(ResourceKey key, MigrationProgress progress) throws InterruptedException {
         while (true) {
-            JsonObject live = again(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = withRetries(() -> client.get(CrdClient.CRDS, key));
             if (MigrationProgress.beginning(live, progress.to()).generation() != progress.generation()) {
                 return false;
             }
@@ -228,7 +228,7 @@ public final class StorageMigration {
             patch.add("metadata", meta);
             patch.add("status", status);
             try {
-                again(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch, fieldManager));
+                withRetries(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch, fieldManager));
                 return true;
             } catch (ApiException e) {
                 if (!e.conflict()) {
@@ -238,7 +238,7 @@ public final class StorageMigration {
         }
     }
 
-    private void note(ResourceKey key, @Nullable String progress) throws InterruptedException {
+    private void recordProgress(ResourceKey key, @Nullable String progress) throws InterruptedException {
         var annotations = new JsonObject();
         if (progress == null) {
             annotations.add(MigrationProgress.ANNOTATION, JsonNull.INSTANCE);
@@ -249,7 +249,7 @@ public final class StorageMigration {
         meta.add("annotations", annotations);
         var patch = new JsonObject();
         patch.add("metadata", meta);
-        again(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
+        withRetries(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
     }
 
     private interface Request {
@@ -257,7 +257,7 @@ public final class StorageMigration {
     }
 
     /** Sends a request, and retries if the server is too busy or does not answer. */
-    private JsonObject again(Request request) throws InterruptedException {
+    private JsonObject withRetries(Request request) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             Duration pause = AFTER_FAILURE.multipliedBy(1L << attempt);
             try {

@@ -98,7 +98,7 @@ public final class ExtendedController<K extends KubernetesObject> {
                 controller = watching(controller, followed.asSubclass(KubernetesObject.class));
             }
         }
-        return controller.reconcile(new CallsReconciler(reconciler, informers.values()));
+        return controller.reconcile(new ReconcilerAdapter(reconciler, informers.values()));
     }
 
     private <C extends KubernetesObject> Controller<Object, Void> watching(

@@ -148,6 +148,6 @@ final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
     public void resync() {}
 
     private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("the operator fills its caches");
+        return new UnsupportedOperationException("the cache is read-only: only the operator writes to it");
     }
 }

@@ -38,7 +38,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
 
     void attach(CacheAccess caches) {
         lookup = caches;
-        handlers.forEach(handler -> caches.follow(kind, change -> tell(handler, change)));
+        handlers.forEach(handler -> caches.follow(kind, change -> dispatch(handler, change)));
     }
 
     List<Informer> informers() {
@@ -63,7 +63,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
         }
     }
 
-    private void tell(ResourceEventHandler<K> handler, Change change) {
+    private void dispatch(ResourceEventHandler<K> handler, Change change) {
         Optional<K> before = readable(change.before());
         Optional<K> after = readable(change.after());
         if (before.isPresent() && after.isPresent()) {
@@ -77,7 +77,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
     @Override
     public void addEventHandler(ResourceEventHandler<K> handler) {
         if (lookup != null) {
-            throw new IllegalStateException("handlers are added before the operator starts");
+            throw new IllegalStateException("handlers must be added before the operator starts");
         }
         handlers.add(handler);
     }

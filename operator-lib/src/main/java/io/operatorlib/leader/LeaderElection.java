@@ -30,31 +30,31 @@ public record LeaderElection(
     public static final Duration RETRY = Duration.ofSeconds(2);
 
     /** One failed renewal must not end the leadership. */
-    private static final int LEAST_TRIES = 2;
+    private static final int MIN_ATTEMPTS = 2;
 
     private static final int MARGIN_DIVISOR = 5;
 
     /** The length that is left for the identity in a Lease, after its random suffix. */
-    private static final int LONGEST_IDENTITY = 200;
+    private static final int MAX_IDENTITY_LENGTH = 200;
 
     public LeaderElection {
         if (name.isBlank()) {
             throw new IllegalArgumentException("a lease needs a name");
         }
         if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.toNanosPart() != 0) {
-            throw new IllegalArgumentException("a lease lasts whole seconds, at least one: " + duration);
+            throw new IllegalArgumentException("a lease must last whole seconds, at least one: " + duration);
         }
         if (duration.toSeconds() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("a lease lasts " + Integer.MAX_VALUE + " s at most: " + duration);
+            throw new IllegalArgumentException("a lease may last " + Integer.MAX_VALUE + " s at most: " + duration);
         }
         if (retry.isNegative()
                 || retry.isZero()
-                || retry.multipliedBy(LEAST_TRIES).compareTo(duration.minus(duration.dividedBy(MARGIN_DIVISOR))) > 0) {
+                || retry.multipliedBy(MIN_ATTEMPTS).compareTo(duration.minus(duration.dividedBy(MARGIN_DIVISOR))) > 0) {
             throw new IllegalArgumentException("a lease of " + duration + " cannot be renewed every " + retry
                     + ": there must be two tries before four fifths of it have passed");
         }
-        if (identity.length() > LONGEST_IDENTITY) {
-            throw new IllegalArgumentException("an identity has " + LONGEST_IDENTITY + " characters at most");
+        if (identity.length() > MAX_IDENTITY_LENGTH) {
+            throw new IllegalArgumentException("an identity may have " + MAX_IDENTITY_LENGTH + " characters at most");
         }
     }
 

@@ -91,7 +91,7 @@ public final class LeaderLatch implements LeaderTask {
                 released.await(released.ticket(), WAKE_UP_AT_LATEST);
             }
         } catch (InterruptedException e) {
-            LOG.debug("the leadership is to end");
+            LOG.debug("the leadership is ending");
         }
     }
 

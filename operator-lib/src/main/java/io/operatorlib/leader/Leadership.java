@@ -52,8 +52,8 @@ public interface Leadership {
      * An API client that sends writes only while this leadership is valid, with the remaining time as their deadline. Later
      * writes throw {@link LeadershipLostException}. Reads are always sent.
      */
-    default KubeApi fence(KubeApi door) {
-        return new FencedKubeApi(door, this);
+    default KubeApi fence(KubeApi api) {
+        return new FencedKubeApi(api, this);
     }
 
     /** The leadership of a process without an election: always valid. */

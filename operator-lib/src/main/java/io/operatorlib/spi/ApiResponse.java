@@ -38,7 +38,7 @@ public record ApiResponse(int status, Map<String, String> headers, InputStream b
         try (InputStream in = body) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new KubeApi.NoReplyException("the reply broke off", e);
+            throw new KubeApi.NoReplyException("the connection broke while the reply was read", e);
         }
     }
 

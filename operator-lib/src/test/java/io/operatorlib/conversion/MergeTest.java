@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rule by which an old client's edit is carried over to the whole object. */
 class MergeTest {
-    private static final Shape SHAPE = new Shape(tree("""
+    private static final SchemaNode SHAPE = new SchemaNode(tree("""
             {properties: {
               pages: {items: {properties: {name: {}, text: {}, style: {}}},
                       'x-kubernetes-list-map-keys': [name]},

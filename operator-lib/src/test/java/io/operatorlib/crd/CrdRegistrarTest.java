@@ -195,6 +195,6 @@ class CrdRegistrarTest {
         assertThatThrownBy(() -> registrar.register(crd))
                 .isInstanceOf(CrdException.class)
                 .hasMessageContaining("not served after");
-        assertThat(scheduler.nanoTime()).isGreaterThanOrEqualTo(CrdRegistrar.PATIENCE.toNanos());
+        assertThat(scheduler.nanoTime()).isGreaterThanOrEqualTo(CrdRegistrar.TIMEOUT.toNanos());
     }
 }

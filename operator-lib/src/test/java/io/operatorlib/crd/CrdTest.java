@@ -216,7 +216,7 @@ class CrdTest {
         assertThatThrownBy(() -> new TypeSchemas().of(Unknowable.class, "spec"))
                 .hasMessageContaining("spec.thread is of type java.lang.Thread");
         assertThatThrownBy(() -> new TypeSchemas().of(Misfit.class, "spec"))
-                .hasMessageContaining("@Minimum on spec.name does not go with the type string");
+                .hasMessageContaining("@Minimum on spec.name does not apply to the type string");
     }
 
     @Test
@@ -327,7 +327,7 @@ class CrdTest {
     @Test
     void whatIsNoOtherVersionOfTheKindIsNoSpoke() {
         assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(THING))).hasMessageContaining("twice");
-        assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(OLD.clusterScoped()))).hasMessageContaining("no version of");
+        assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(OLD.clusterScoped()))).hasMessageContaining("not a version of");
         assertThatThrownBy(() -> CRD.release("yesterday")).hasMessageContaining("1.4.0");
     }
 

@@ -33,8 +33,8 @@ final class FieldChanges {
             BREAKING! | .f.b: required, and no longer defaulted              | {'type':'object','properties':{'a':{'type':'string'},'b':{'type':'string','default':'z'}},'required':['b']} | {'type':'object','properties':{'a':{'type':'string'},'b':{'type':'string'}},'required':['b']} | {'a':'x'}
             BREAKING! | .f.b: field described, where anything was kept       | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','properties':{'b':{'type':'integer'}},'x-kubernetes-preserve-unknown-fields':true} | {'b':'text'}
             SAFE      | .f.b: field added                                    | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','properties':{'b':{'x-kubernetes-preserve-unknown-fields':true}},'x-kubernetes-preserve-unknown-fields':true} | {'b':'text'}
-            BREAKING! | .f: what is unknown is pruned, and no longer kept    | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object'} | {'b':'text'}
-            SAFE      | .f: what is unknown is kept                          | {'type':'object'} | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {}
+            BREAKING! | .f: unknown fields are pruned, and no longer kept    | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object'} | {'b':'text'}
+            SAFE      | .f: unknown fields are kept                          | {'type':'object'} | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {}
             BREAKING! | .f: value b removed                                  | {'type':'string','enum':['a','b']} | {'type':'string','enum':['a']} | 'b'
             SAFE      | .f: value b added                                    | {'type':'string','enum':['a']} | {'type':'string','enum':['a','b']} | 'a'
             BREAKING! | .f: only ["a"] is allowed                            | {'type':'string'} | {'type':'string','enum':['a']} | 'b'
@@ -80,9 +80,9 @@ final class FieldChanges {
             RISKY     | .f: list changed from set to atomic                  | {'type':'array','items':{'type':'string'},'x-kubernetes-list-type':'set'} | {'type':'array','items':{'type':'string'},'x-kubernetes-list-type':'atomic'} | ['a','b']
             BREAKING! | .f: list changed from atomic to map                  | {'type':'array','items':{'type':'object','required':['k'],'properties':{'k':{'type':'string'},'l':{'type':'string'}}}} | {'type':'array','items':{'type':'object','required':['k'],'properties':{'k':{'type':'string'},'l':{'type':'string'}}},'x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['k']} | [{'k':'a'},{'k':'a'}]
             BREAKING! | .f: keys of the list changed from ["k","l"] to ["k"] | {'type':'array','items':{'type':'object','required':['k','l'],'properties':{'k':{'type':'string'},'l':{'type':'string'}}},'x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['k','l']} | {'type':'array','items':{'type':'object','required':['k','l'],'properties':{'k':{'type':'string'},'l':{'type':'string'}}},'x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['k']} | [{'k':'a','l':'1'},{'k':'a','l':'2'}]
-            RISKY     | .f: merged in another way: added as "atomic"         | {'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object','properties':{'a':{'type':'string'}},'x-kubernetes-map-type':'atomic'} | {'a':'x'}
-            BREAKING! | .f: keys of one's own are pruned                     | {'type':'object','additionalProperties':{'type':'string'}} | {'type':'object'} | {'a':'b'}
-            SAFE      | .f: keys of one's own are kept                       | {'type':'object'} | {'type':'object','additionalProperties':{'type':'string'}} | {}
+            RISKY     | .f: merge strategy changed: added as "atomic"        | {'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object','properties':{'a':{'type':'string'}},'x-kubernetes-map-type':'atomic'} | {'a':'x'}
+            BREAKING! | .f: additional properties are pruned                 | {'type':'object','additionalProperties':{'type':'string'}} | {'type':'object'} | {'a':'b'}
+            SAFE      | .f: additional properties are kept                   | {'type':'object'} | {'type':'object','additionalProperties':{'type':'string'}} | {}
             BREAKING! | .f: values described, where anything was kept        | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','additionalProperties':{'type':'integer'}} | {'a':'b'}
             BREAKING! | .f{}: type changed from string to integer            | {'type':'object','additionalProperties':{'type':'string'}} | {'type':'object','additionalProperties':{'type':'integer'}} | {'a':'b'}
             BREAKING! | .f[]: maximum 5 added                                | {'type':'array','items':{'type':'integer'}} | {'type':'array','items':{'type':'integer','maximum':5}} | [6]
@@ -94,12 +94,12 @@ final class FieldChanges {
             BREAKING! | .f: not added                                        | {'type':'string'} | {'type':'string','not':{'enum':['b']}} | 'b'
             BREAKING! | .f: allOf added                                      | {'type':'string'} | {'type':'string','allOf':[{'maxLength':1}]} | 'ab'
             BREAKING! | .f: rule added: self < 5                             | {'type':'integer'} | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5'}]} | 6
-            RISKY     | .f: rule for changes added: self >= oldSelf          | {'type':'integer'} | {'type':'integer','x-kubernetes-validations':[{'rule':'self >= oldSelf'}]} | 6
+            RISKY     | .f: transition rule added: self >= oldSelf           | {'type':'integer'} | {'type':'integer','x-kubernetes-validations':[{'rule':'self >= oldSelf'}]} | 6
             SAFE      | .f: rule removed: self < 5                           | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5'}]} | {'type':'integer'} | 4
-            SAFE      | .f: rule says something else: self < 5               | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5'}]} | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5','message':'less than five'}]} | 4
+            SAFE      | .f: rule details changed: self < 5                   | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5'}]} | {'type':'integer','x-kubernetes-validations':[{'rule':'self < 5','message':'less than five'}]} | 4
             SAFE      | .f: description changed                              | {'type':'integer'} | {'type':'integer','description':'how many'} | 4
-            BREAKING! | .f: an object of Kubernetes now                      | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','x-kubernetes-preserve-unknown-fields':true,'x-kubernetes-embedded-resource':true} | {'a':1}
-            BREAKING  | .f: no object of Kubernetes any more                 | {'type':'object','x-kubernetes-preserve-unknown-fields':true,'x-kubernetes-embedded-resource':true} | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p'}}
+            BREAKING! | .f: an embedded resource now                         | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','x-kubernetes-preserve-unknown-fields':true,'x-kubernetes-embedded-resource':true} | {'a':1}
+            BREAKING  | .f: no longer an embedded resource                   | {'type':'object','x-kubernetes-preserve-unknown-fields':true,'x-kubernetes-embedded-resource':true} | {'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p'}}
             """;
 
     private FieldChanges() {}

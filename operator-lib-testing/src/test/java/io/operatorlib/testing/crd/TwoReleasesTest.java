@@ -191,7 +191,7 @@ class TwoReleasesTest {
             JsonObject before = live(api, crd);
 
             assertThatThrownBy(() -> registrar.register(crd)).hasMessageContaining("default/odd: spec.size is above");
-            assertThatThrownBy(() -> registrar.register(crd.adoptExisting())).hasMessageContaining("mend or delete");
+            assertThatThrownBy(() -> registrar.register(crd.adoptExisting())).hasMessageContaining("fix or delete");
             assertThat(live(api, crd)).isEqualTo(before);
 
             client.mergePatch(things, new ResourceKey("default", "odd"), Json.parse("{\"spec\":{\"size\":5}}"), "user");

@@ -54,18 +54,18 @@ final class WholeChanges {
                         crd -> {}),
                 trial("SAFE", "v1: deprecated", crd -> {}, crd -> first(crd).addProperty("deprecated", true)),
                 trial("SAFE", "v1: no longer deprecated", crd -> first(crd).addProperty("deprecated", true), crd -> {}),
-                trial("SAFE", "v1: another warning", WholeChanges::deprecated, crd -> {
+                trial("SAFE", "v1: deprecation warning changed", WholeChanges::deprecated, crd -> {
                     deprecated(crd);
                     first(crd).addProperty("deprecationWarning", "use v2");
                 }),
                 trial(
                         "BREAKING!",
-                        "v1: the status can no longer be written by itself",
+                        "v1: status subresource removed",
                         crd -> {},
                         crd -> first(crd).remove("subresources")),
                 trial(
                         "RISKY",
-                        "v1: the status is written by itself: one that is written with the spec is ignored",
+                        "v1: status subresource added: a status that is written with the spec is ignored",
                         crd -> first(crd).remove("subresources"),
                         crd -> {}),
                 trial("SAFE", "v1: can be scaled", crd -> {}, crd -> scaled(crd, ".status.n")),
@@ -110,7 +110,7 @@ final class WholeChanges {
                         definition(version("v1", true, TEXT))),
                 trial(
                         "SAFE",
-                        "conversion: the webhook is called in another way",
+                        "conversion: the configuration of the webhook changed",
                         crd -> webhook(crd, 443),
                         crd -> webhook(crd, 444)),
                 of(

@@ -119,7 +119,7 @@ final class Constraints {
     private static <A extends Annotation> A only(A annotation, String path, String type, String... types) {
         if (!Arrays.asList(types).contains(type)) {
             throw new IllegalArgumentException("@" + annotation.annotationType().getSimpleName() + " on " + path
-                    + " does not go with the type " + (type.isEmpty() ? "of any value" : type));
+                    + " does not apply to the type " + (type.isEmpty() ? "of any value" : type));
         }
         return annotation;
     }

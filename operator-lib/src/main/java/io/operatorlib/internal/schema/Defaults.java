@@ -24,10 +24,10 @@ final class Defaults {
     }
 
     private static void add(JsonObject schema, JsonElement value, String path, String name) {
-        List<String> objections = SchemaObjections.to(value, schema);
-        if (!objections.isEmpty()) {
+        List<String> violations = SchemaObjections.to(value, schema);
+        if (!violations.isEmpty()) {
             throw new IllegalArgumentException(
-                    name + " of " + path + " does not fit: " + objections.get(0).strip());
+                    name + " of " + path + " does not fit: " + violations.get(0).strip());
         }
         schema.add("default", value);
     }

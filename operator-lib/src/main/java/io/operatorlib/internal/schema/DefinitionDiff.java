@@ -25,7 +25,7 @@ public final class DefinitionDiff {
         names();
         conversion();
         if (Json.flag(this.before, "preserveUnknownFields") && !Json.flag(this.after, "preserveUnknownFields")) {
-            add(Impact.BREAKING, "preserveUnknownFields", "what the schema does not name is pruned now");
+            add(Impact.BREAKING, "preserveUnknownFields", "fields that are not in the schema are pruned now");
         }
         List<JsonObject> old = Json.objects(this.before, "versions");
         for (JsonObject version : old) {
@@ -98,10 +98,10 @@ public final class DefinitionDiff {
                 add(
                         Impact.RISKY,
                         "conversion",
-                        "the versions are converted by a webhook: where it does not answer, nothing is read");
+                        "the versions are converted by a webhook: reads fail while it does not answer");
             }
         } else if (next.equals("Webhook") && !Json.equal(client(old, now), client(now, now))) {
-            add(Impact.SAFE, "conversion", "the webhook is called in another way");
+            add(Impact.SAFE, "conversion", "the configuration of the webhook changed");
         }
     }
 
@@ -111,9 +111,9 @@ public final class DefinitionDiff {
     }
 
     /** The webhook's configuration, without the CA bundle if the desired CRD leaves that to another program. */
-    private static JsonObject client(JsonObject conversion, JsonObject wished) {
+    private static JsonObject client(JsonObject conversion, JsonObject desired) {
         JsonObject client = Json.object(conversion, "webhook").deepCopy();
-        if (Json.at(wished, "webhook", "clientConfig", "caBundle") == null) {
+        if (Json.at(desired, "webhook", "clientConfig", "caBundle") == null) {
             Json.object(client, "clientConfig").remove("caBundle");
         }
         return client;
@@ -123,7 +123,7 @@ public final class DefinitionDiff {
         if (stored.contains(name)) {
             add(Impact.BREAKING, name, "version removed while objects may be stored in it: migrate them first");
         } else if (Json.flag(version, "served")) {
-            add(Impact.BREAKING, name, "version removed while it is served: stop to serve it in a release before");
+            add(Impact.BREAKING, name, "version removed while it is served: stop serving it in an earlier release");
         } else {
             add(Impact.SAFE, name, "version removed, which was neither served nor stored");
         }
@@ -138,7 +138,7 @@ public final class DefinitionDiff {
                 Json.text(version, "name"),
                 converted || alike
                         ? "version added"
-                        : "version added with another schema and without conversion: what it does not name is lost when"
+                        : "version added with another schema and without conversion: fields that it lacks are lost when"
                                 + " an object is written through it");
     }
 
@@ -150,7 +150,7 @@ public final class DefinitionDiff {
                     Impact.RISKY,
                     now,
                     "objects are stored in it from now on instead of in " + old
-                            + ": a release that does not know it cannot take over again");
+                            + ": a rollback to a release without this version is not possible");
         }
     }
 
@@ -170,14 +170,14 @@ public final class DefinitionDiff {
                     name,
                     warned
                             ? "no longer served, after it was deprecated"
-                            : "no longer served, and nobody was warned: deprecate it in a release before");
+                            : "no longer served, and clients were not warned: deprecate it in an earlier release");
         } else if (!Json.flag(old, "served") && Json.flag(now, "served")) {
             add(Impact.SAFE, name, "served");
         }
         if (Json.flag(old, "deprecated") != Json.flag(now, "deprecated")) {
             add(Impact.SAFE, name, Json.flag(now, "deprecated") ? "deprecated" : "no longer deprecated");
         } else if (!Json.text(old, "deprecationWarning").equals(Json.text(now, "deprecationWarning"))) {
-            add(Impact.SAFE, name, "another warning");
+            add(Impact.SAFE, name, "deprecation warning changed");
         }
         subresources(name, Json.object(old, "subresources"), Json.object(now, "subresources"));
         selectable(name, old, now);
@@ -197,8 +197,8 @@ public final class DefinitionDiff {
                     now.has("status") ? Impact.RISKY : Impact.BREAKING,
                     name,
                     now.has("status")
-                            ? "the status is written by itself: one that is written with the spec is ignored"
-                            : "the status can no longer be written by itself");
+                            ? "status subresource added: a status that is written with the spec is ignored"
+                            : "status subresource removed");
         }
         if (old.has("scale") && !now.has("scale")) {
             add(Impact.BREAKING, name, "can no longer be scaled");

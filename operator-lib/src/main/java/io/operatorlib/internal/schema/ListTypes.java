@@ -49,7 +49,7 @@ final class ListTypes {
             String type = Json.text(property, "type");
             if (property.isEmpty() || type.equals("object") || type.equals("array")) {
                 throw new IllegalArgumentException("@ListMapKeys on " + path + " names " + key
-                        + ", which is no plain field of the elements: it has " + names(items));
+                        + ", which is not a scalar field of the elements: it has " + names(items));
             }
             if (!required.contains(key) && !property.has("default")) {
                 throw new IllegalArgumentException("@ListMapKeys on " + path + " names " + key

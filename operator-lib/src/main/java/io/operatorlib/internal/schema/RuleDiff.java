@@ -27,7 +27,7 @@ record RuleDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add) 
                         narrower ? Impact.BREAKING : Impact.SAFE,
                         "rule " + (narrower ? "holds" : "no longer holds") + " for new objects: " + expression);
             } else if (!Json.equal(rule, next)) {
-                add.accept(Impact.SAFE, "rule says something else: " + expression);
+                add.accept(Impact.SAFE, "rule details changed: " + expression);
             }
         });
         has.forEach((expression, rule) -> {
@@ -35,7 +35,7 @@ record RuleDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add) 
                 boolean transition = OLD_SELF.matcher(expression).find() && !Json.flag(rule, "optionalOldSelf");
                 add.accept(
                         transition ? Impact.RISKY : Impact.BREAKING,
-                        (transition ? "rule for changes added: " : "rule added: ") + expression);
+                        (transition ? "transition rule added: " : "rule added: ") + expression);
             }
         });
     }

@@ -148,14 +148,14 @@ final class SchemaDiff {
             add(
                     kept ? Impact.SAFE : Impact.BREAKING,
                     path,
-                    kept ? "what is unknown is kept" : "what is unknown is pruned, and no longer kept");
+                    kept ? "unknown fields are kept" : "unknown fields are pruned, and no longer kept");
         }
         String embedded = "x-kubernetes-embedded-resource";
         if (Json.flag(old, embedded) != Json.flag(now, embedded)) {
             add(
                     Impact.BREAKING,
                     path,
-                    Json.flag(now, embedded) ? "an object of Kubernetes now" : "no object of Kubernetes any more");
+                    Json.flag(now, embedded) ? "an embedded resource now" : "no longer an embedded resource");
         }
     }
 
@@ -169,7 +169,7 @@ final class SchemaDiff {
         }
         String map = "x-kubernetes-map-type";
         if (!Json.equal(old.get(map), now.get(map))) {
-            add(Impact.RISKY, path, "merged in another way: " + DefinitionDiff.changed(old.get(map), now.get(map)));
+            add(Impact.RISKY, path, "merge strategy changed: " + DefinitionDiff.changed(old.get(map), now.get(map)));
         }
     }
 
@@ -237,13 +237,13 @@ final class SchemaDiff {
             add(
                     kept ? Impact.SAFE : Impact.BREAKING,
                     path,
-                    kept ? "values no longer described, but kept" : "keys of one's own are pruned");
+                    kept ? "values no longer described, but kept" : "additional properties are pruned");
         } else if (after != null) {
             boolean narrower = Json.flag(old, PRESERVING) && !type(after).equals("anything");
             add(
                     narrower ? Impact.BREAKING : Impact.SAFE,
                     path,
-                    narrower ? "values described, where anything was kept" : "keys of one's own are kept");
+                    narrower ? "values described, where anything was kept" : "additional properties are kept");
         }
     }
 

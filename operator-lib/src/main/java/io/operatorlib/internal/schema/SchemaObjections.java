@@ -27,12 +27,12 @@ public final class SchemaObjections {
 
     /** Returns the violations, each with the path of its field; empty if the value is valid. */
     public static List<String> to(JsonElement value, JsonObject schema) {
-        var objections = new SchemaObjections();
-        objections.check(value, schema, "");
-        return objections.found;
+        var validator = new SchemaObjections();
+        validator.check(value, schema, "");
+        return validator.found;
     }
 
-    private void object(String path, String what) {
+    private void violation(String path, String what) {
         found.add((path.isEmpty() ? "" : (path.startsWith(".") ? path.substring(1) : path) + " ") + what);
     }
 
@@ -42,17 +42,17 @@ public final class SchemaObjections {
             if (!Json.flag(schema, "nullable")
                     && !schema.has("default")
                     && !Json.text(schema, "type").isEmpty()) {
-                object(path, "must not be null");
+                violation(path, "must not be null");
             }
             return;
         }
         if (!typed(value, schema)) {
-            object(path, "must be of type " + Json.text(schema, "type"));
+            violation(path, "must be of type " + Json.text(schema, "type"));
             return;
         }
         List<JsonElement> values = Json.list(schema, "enum");
         if (!values.isEmpty() && values.stream().noneMatch(one -> Json.equal(one, value))) {
-            object(path, "must be one of " + values);
+            violation(path, "must be one of " + values);
         }
         if (value instanceof JsonObject object) {
             members(object, schema, path);
@@ -85,11 +85,11 @@ public final class SchemaObjections {
 
     private void members(JsonObject object, JsonObject schema, String path) {
         count(object.size(), schema, "Properties", path);
-        JsonObject properties = Json.object(schema, "properties");
+        JsonObject properties = Json.violation(schema, "properties");
         for (JsonElement name : Json.list(schema, "required")) {
             String required = name.getAsString();
-            if (!object.has(required) && !Json.object(properties, required).has("default")) {
-                object(path + "." + required, "is required");
+            if (!object.has(required) && !Json.violation(properties, required).has("default")) {
+                violation(path + "." + required, "is required");
             }
         }
         JsonElement others = Json.at(schema, "additionalProperties");
@@ -115,7 +115,7 @@ public final class SchemaObjections {
                 check(entry, items, at);
             }
             if ((type.equals("set") && !seen.add(entry)) || (type.equals("map") && !seen.add(key(entry, keys)))) {
-                object(at, "is there twice");
+                violation(at, "is a duplicate");
             }
         }
     }
@@ -132,7 +132,7 @@ public final class SchemaObjections {
             count(text.codePointCount(0, text.length()), schema, "Length", path);
             String pattern = Json.text(schema, "pattern");
             if (!pattern.isEmpty() && !Pattern.compile(pattern).matcher(text).find()) {
-                object(path, "must match " + pattern);
+                violation(path, "must match " + pattern);
             }
         } else if (value.isNumber()) {
             bounds(value.getAsBigDecimal(), schema, path);
@@ -144,22 +144,22 @@ public final class SchemaObjections {
         BigDecimal most = number(schema, "maximum");
         BigDecimal factor = number(schema, "multipleOf");
         if (least != null && value.compareTo(least) < (Json.flag(schema, "exclusiveMinimum") ? 1 : 0)) {
-            object(path, "is below the minimum of " + least);
+            violation(path, "is below the minimum of " + least);
         }
         if (most != null && value.compareTo(most) > (Json.flag(schema, "exclusiveMaximum") ? -1 : 0)) {
-            object(path, "is above the maximum of " + most);
+            violation(path, "is above the maximum of " + most);
         }
         if (factor != null && value.remainder(factor).signum() != 0) {
-            object(path, "must be a multiple of " + factor);
+            violation(path, "must be a multiple of " + factor);
         }
     }
 
     private void count(int size, JsonObject schema, String what, String path) {
         if (size < Json.number(0, schema, "min" + what)) {
-            object(path, "has fewer than " + Json.text(schema, "min" + what));
+            violation(path, "has fewer than " + Json.text(schema, "min" + what));
         }
         if (size > Json.number(Long.MAX_VALUE, schema, "max" + what)) {
-            object(path, "has more than " + Json.text(schema, "max" + what));
+            violation(path, "has more than " + Json.text(schema, "max" + what));
         }
     }
 

@@ -66,7 +66,7 @@ record SchemaProperty(
                     ? set.stream().map(String::valueOf).collect(Collectors.toSet())
                     : Set.of();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(model + " is no class of a Kubernetes object", e);
+            throw new IllegalArgumentException(model + " is not a Kubernetes model class", e);
         }
     }
 }

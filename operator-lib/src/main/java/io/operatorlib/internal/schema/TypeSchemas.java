@@ -162,7 +162,7 @@ public final class TypeSchemas {
         if (raw == Object.class || JsonElement.class.isAssignableFrom(raw)) {
             return Json.parse("{\"x-kubernetes-preserve-unknown-fields\":true}");
         }
-        return entered(type, path, () -> composed(type, raw, path));
+        return withCycleCheck(type, path, () -> composed(type, raw, path));
     }
 
     private JsonObject composed(Type type, Class<?> raw, String path) {
@@ -329,22 +329,22 @@ public final class TypeSchemas {
         entries(schema, type, path);
     }
 
-    private interface Make {
+    private interface Generator {
         JsonObject schema();
     }
 
-    private JsonObject entered(Type type, String path, Make make) {
+    private JsonObject withCycleCheck(Type type, String path, Generator generator) {
         if (within.contains(type)) {
-            String way = within.stream()
+            String cycle = within.stream()
                     .map(outer -> TypeToken.of(outer).getRawType().getSimpleName())
                     .collect(Collectors.joining(" in "));
             throw new IllegalArgumentException(path + " is of type "
-                    + TypeToken.of(type).getRawType().getSimpleName() + ", which contains itself (it is in " + way
-                    + "): a schema cannot say that; mark the field @PreserveUnknown");
+                    + TypeToken.of(type).getRawType().getSimpleName() + ", which contains itself (it is in " + cycle
+                    + "): a schema cannot express that; mark the field @PreserveUnknown");
         }
         within.push(type);
         try {
-            return make.schema();
+            return generator.schema();
         } finally {
             within.pop();
         }

@@ -32,18 +32,18 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         LOWER.forEach(keyword -> bound(keyword, "exclusiveMinimum", 1));
         UPPER.forEach(keyword -> bound(keyword, "exclusiveMaximum", -1));
         multiple();
-        demand("pattern", "pattern");
+        constraint("pattern", "pattern");
         if (Json.flag(old, "uniqueItems") != Json.flag(now, "uniqueItems")) {
             boolean narrower = Json.flag(now, "uniqueItems");
-            say(narrower, narrower ? "no two entries may be the same" : "entries may be the same");
+            report(narrower, narrower ? "no two entries may be the same" : "entries may be the same");
         }
         if (Json.flag(old, "nullable") != Json.flag(now, "nullable")) {
             boolean narrower = !Json.flag(now, "nullable");
-            say(narrower, narrower ? "null is no longer allowed" : "null is allowed");
+            report(narrower, narrower ? "null is no longer allowed" : "null is allowed");
         }
     }
 
-    private void say(boolean narrower, String what) {
+    private void report(boolean narrower, String what) {
         add.accept(narrower ? Impact.BREAKING : Impact.SAFE, what);
     }
 
@@ -51,14 +51,14 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         List<JsonElement> had = Json.list(old, "enum");
         List<JsonElement> has = Json.list(now, "enum");
         if (had.isEmpty() && !has.isEmpty()) {
-            say(true, "only " + has + " is allowed");
+            report(true, "only " + has + " is allowed");
         } else if (has.isEmpty() && !had.isEmpty()) {
-            say(false, "any value is allowed");
+            report(false, "any value is allowed");
         } else {
             Set<String> before = DefinitionDiff.texts(had);
             Set<String> after = DefinitionDiff.texts(has);
-            DefinitionDiff.minus(before, after).forEach(gone -> say(true, "value " + gone + " removed"));
-            DefinitionDiff.minus(after, before).forEach(more -> say(false, "value " + more + " added"));
+            DefinitionDiff.minus(before, after).forEach(gone -> report(true, "value " + gone + " removed"));
+            DefinitionDiff.minus(after, before).forEach(more -> report(false, "value " + more + " added"));
         }
     }
 
@@ -74,7 +74,7 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
                 // these formats allow every integer and every number
                 || (had.isEmpty() && (has.equals("int64") || has.equals("double")))
                 || (had.startsWith("int") && has.equals("double"));
-        say(
+        report(
                 !wider,
                 had.isEmpty()
                         ? "format " + has + " added"
@@ -96,14 +96,14 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         }
         int difference = had == null || has == null ? 0 : has.compareTo(had) * towards;
         if (had == null && has != null) {
-            say(true, keyword + " " + has + " added");
+            report(true, keyword + " " + has + " added");
         } else if (has == null && had != null) {
-            say(false, keyword + " " + had + " removed");
+            report(false, keyword + " " + had + " removed");
         } else if (difference != 0) {
-            say(difference > 0, keyword + " changed from " + had + " to " + has);
+            report(difference > 0, keyword + " changed from " + had + " to " + has);
         } else if (value && has != null && Json.flag(old, exclusive) != Json.flag(now, exclusive)) {
             boolean narrower = Json.flag(now, exclusive);
-            say(narrower, keyword + " " + has + (narrower ? " itself is no longer allowed" : " itself is allowed"));
+            report(narrower, keyword + " " + has + (narrower ? " itself is no longer allowed" : " itself is allowed"));
         }
     }
 
@@ -111,17 +111,17 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         BigDecimal had = number(old, "multipleOf");
         BigDecimal has = number(now, "multipleOf");
         if (had != null && has != null && had.compareTo(has) != 0) {
-            say(had.remainder(has).signum() != 0, "multipleOf changed from " + had + " to " + has);
+            report(had.remainder(has).signum() != 0, "multipleOf changed from " + had + " to " + has);
         } else if (had == null || has == null) {
-            demand("multipleOf", "multipleOf");
+            constraint("multipleOf", "multipleOf");
         }
     }
 
-    private void demand(String keyword, String name) {
+    private void constraint(String keyword, String name) {
         JsonElement had = old.get(keyword);
         JsonElement has = now.get(keyword);
         if (!Json.equal(had, has)) {
-            say(has != null, name + " " + DefinitionDiff.changed(had, has));
+            report(has != null, name + " " + DefinitionDiff.changed(had, has));
         }
     }
 

@@ -223,7 +223,7 @@ class JavaTypesTest {
         refused(NoNumber.class, "@Default(\"many\") of spec.size does not fit: must be of type integer");
         refused(NoQuantity.class, "@Default(\"much\") of spec.memory does not fit: must match");
         refused(NoConstant.class, "@Default(\"Odd\") of spec.mode does not fit: must be one of");
-        refused(NoKey.class, "@ListMapKeys on spec.mounts names \"id\", which is no plain field");
+        refused(NoKey.class, "@ListMapKeys on spec.mounts names \"id\", which is not a scalar field");
         refused(OptionalKey.class, "@ListMapKeys on spec.parts names \"name\", which may be absent");
     }
 

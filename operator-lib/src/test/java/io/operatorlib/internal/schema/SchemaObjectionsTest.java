@@ -31,9 +31,9 @@ class SchemaObjectionsTest {
                 "{'type':'string','pattern':'^a'} | 'ba' | must match ^a",
                 "{'type':'array','maxItems':1} | [1,2] | has more than 1",
                 "{'type':'array','items':{'type':'string'}} | ['a',1] | [1] must be of type string",
-                "{'type':'array','x-kubernetes-list-type':'set'} | ['a','a'] | [1] is there twice",
+                "{'type':'array','x-kubernetes-list-type':'set'} | ['a','a'] | [1] is a duplicate",
                 "{'type':'array','x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['k']} |"
-                        + " [{'k':1},{'k':1}] | [1] is there twice",
+                        + " [{'k':1},{'k':1}] | [1] is a duplicate",
                 "{'type':'object','required':['a']} | {} | a is required",
                 "{'type':'object','required':['a'],'properties':{'a':{'default':1}}} | {} | ",
                 "{'type':'object','properties':{'a':{'type':'string'}}} | {'a':1,'b':2} | a must be of type string",

@@ -10,11 +10,11 @@ import java.util.Collection;
 import java.util.List;
 
 /** Calls a client-java-extended reconciler for a key, and translates its result. */
-final class CallsReconciler implements ImperativeReconciler<Object, Void> {
+final class ReconcilerAdapter implements ImperativeReconciler<Object, Void> {
     private final Reconciler reconciler;
     private final List<FollowedInformer<?>> informers;
 
-    CallsReconciler(Reconciler reconciler, Collection<FollowedInformer<?>> informers) {
+    ReconcilerAdapter(Reconciler reconciler, Collection<FollowedInformer<?>> informers) {
         this.reconciler = reconciler;
         this.informers = List.copyOf(informers);
     }

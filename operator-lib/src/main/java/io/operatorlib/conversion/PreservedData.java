@@ -14,16 +14,16 @@ import java.util.TreeMap;
  *
  * @param bodies objects without kind and metadata, by version
  */
-record Kept(TreeMap<String, JsonObject> bodies) {
+record PreservedData(TreeMap<String, JsonObject> bodies) {
     /** The limit of Kubernetes for the total size of an object's annotations. */
-    private static final int LARGEST = 256 * 1024;
+    private static final int MAX_BYTES = 256 * 1024;
 
-    static Kept none() {
-        return new Kept(new TreeMap<>());
+    static PreservedData none() {
+        return new PreservedData(new TreeMap<>());
     }
 
     /** Reads the annotation. Content in another format, which another client wrote, is ignored. */
-    static Kept read(JsonObject object, String annotation) {
+    static PreservedData read(JsonObject object, String annotation) {
         var bodies = new TreeMap<String, JsonObject>();
         String text = Json.text(object, "metadata", "annotations", annotation);
         if (!text.isEmpty()) {
@@ -37,22 +37,22 @@ record Kept(TreeMap<String, JsonObject> bodies) {
                 return none();
             }
         }
-        return new Kept(bodies);
+        return new PreservedData(bodies);
     }
 
-    Kept with(String version, JsonObject body) {
+    PreservedData with(String version, JsonObject body) {
         var all = new TreeMap<>(bodies);
         all.put(version, body);
-        return new Kept(all);
+        return new PreservedData(all);
     }
 
-    Kept without(String version) {
+    PreservedData without(String version) {
         var all = new TreeMap<>(bodies);
         all.remove(version);
-        return new Kept(all);
+        return new PreservedData(all);
     }
 
-    boolean same(Kept other) {
+    boolean same(PreservedData other) {
         return bodies.keySet().equals(other.bodies.keySet())
                 && bodies.entrySet().stream()
                         .allMatch(entry -> Json.equal(entry.getValue(), other.bodies.get(entry.getKey())));
@@ -74,10 +74,10 @@ record Kept(TreeMap<String, JsonObject> bodies) {
         for (var entry : annotations.entrySet()) {
             size += bytes(entry.getKey()) + bytes(text(entry.getValue()));
         }
-        if (size > LARGEST) {
+        if (size > MAX_BYTES) {
             throw new ConversionException(
                     "metadata.annotations",
-                    "with what other versions say of it they are larger than the " + LARGEST
+                    "with the preserved fields of other versions they exceed the " + MAX_BYTES
                             + " bytes that Kubernetes allows");
         }
         metadata.add("annotations", annotations);

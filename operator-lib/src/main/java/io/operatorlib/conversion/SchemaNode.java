@@ -13,38 +13,38 @@ import java.util.List;
  *
  * @param schema empty if the place has no schema
  */
-record Shape(JsonObject schema) {
-    private static final Shape UNKNOWN = new Shape(new JsonObject());
+record SchemaNode(JsonObject schema) {
+    private static final SchemaNode UNKNOWN = new SchemaNode(new JsonObject());
 
     /** The schema of a whole object at the hub's version. */
-    static Shape ofHub(Kind<?, ?> kind) {
+    static SchemaNode ofHub(Kind<?, ?> kind) {
         return of(Crd.hub(kind), 0);
     }
 
     /** The schema of a whole object at another version. */
-    static Shape ofSpoke(Kind<?, ?> hub, Kind<?, ?> kind) {
+    static SchemaNode ofSpoke(Kind<?, ?> hub, Kind<?, ?> kind) {
         return of(Crd.hub(hub).spoke(CrdVersion.of(kind)), 1);
     }
 
-    private static Shape of(Crd crd, int version) {
+    private static SchemaNode of(Crd crd, int version) {
         JsonObject tree =
                 Json.objects(Json.parse(crd.json()), "spec", "versions").get(version);
-        return new Shape(Json.object(tree, "schema", "openAPIV3Schema"));
+        return new SchemaNode(Json.object(tree, "schema", "openAPIV3Schema"));
     }
 
-    Shape member(String name) {
+    SchemaNode member(String name) {
         if (Json.at(schema, "properties", name) instanceof JsonObject known) {
-            return new Shape(known);
+            return new SchemaNode(known);
         }
         return at("additionalProperties");
     }
 
-    Shape entry() {
+    SchemaNode entry() {
         return at("items");
     }
 
-    private Shape at(String name) {
-        return Json.at(schema, name) instanceof JsonObject inner ? new Shape(inner) : UNKNOWN;
+    private SchemaNode at(String name) {
+        return Json.at(schema, name) instanceof JsonObject inner ? new SchemaNode(inner) : UNKNOWN;
     }
 
     /** The key fields of a list's entries; empty if the list is atomic. */

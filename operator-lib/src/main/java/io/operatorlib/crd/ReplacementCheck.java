@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks whether a CRD may replace the live one. If not, it throws with the reason and with what the user can do. */
-final class Refusals {
+final class ReplacementCheck {
     /** The number of objects that a message names: enough to see what they have in common. */
-    private static final int NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private final CrdClient client;
     private final Crd crd;
 
-    Refusals(CrdClient client, Crd crd) {
+    ReplacementCheck(CrdClient client, Crd crd) {
         this.client = client;
         this.crd = crd;
     }
@@ -33,47 +33,47 @@ final class Refusals {
      */
     void check(LiveCrd live, CrdCompatibility report) {
         if (live.schemaless()) {
-            foreign(live);
+            checkAdoptable(live);
         } else {
-            breaking(live, report);
+            checkCompatible(live, report);
         }
     }
 
-    private void breaking(LiveCrd live, CrdCompatibility report) {
+    private void checkCompatible(LiveCrd live, CrdCompatibility report) {
         if (report.compatible()) {
             return;
         }
-        throw new CrdException("the definition " + crd.name() + " is left as it is, for the new one could break"
-                + " what is stored or what clients send:\n  "
+        throw new CrdException("the CRD " + crd.name() + " is left unchanged, because the new one could break"
++ " stored objects or requests of clients:\n  "
                 + report.changes(Impact.BREAKING).stream()
                         .map(CrdChange::toString)
                         .collect(Collectors.joining("\n  "))
-                + "\n" + told(refused(live))
-                + "What to do: add a version with the new shape and a conversion, and leave this one as it was; or,"
-                + " where nobody needs what would break, apply the new definition by hand: kubectl apply"
+                + "\n" + describe(refused(live))
+                + "What to do: add a version with the new shape and a conversion, and leave this one as it was. Or,"
++ " if nothing depends on what would break, apply the new CRD by hand: kubectl apply"
                 + " --server-side --force-conflicts -f (the policy PRINT prints it)");
     }
 
-    private void foreign(LiveCrd live) {
+    private void checkAdoptable(LiveCrd live) {
         List<String> refused = refused(live);
         if (!crd.adopts()) {
-            throw new CrdException("the definition " + crd.name() + " is another's: it has no schema. It is left as it"
-                    + " is, with versions "
+            throw new CrdException("the CRD " + crd.name() + " belongs to another program: it has no schema."
++ " It is left unchanged, with versions "
                     + live.versions().stream()
                             .map(version -> Json.text(version, "name"))
                             .collect(Collectors.joining(", "))
-                    + ".\n" + told(refused)
-                    + "What to do: stop whoever works with it, mend the objects named, and let the definition take over"
-                    + " (Crd.adoptExisting), with a version for each that is there");
+                    + ".\n" + describe(refused)
+                    + "What to do: stop the program that uses it, fix the listed objects, and adopt the CRD"
++ " (Crd.adoptExisting) with a version for each existing one");
         }
         if (!refused.isEmpty()) {
-            throw new CrdException("the definition " + crd.name() + " is another's, without a schema, and is not taken"
-                    + " over yet.\n" + told(refused) + "What to do: mend or delete the objects named");
+            throw new CrdException("the CRD " + crd.name() + " belongs to another program, has no schema, and is"
++ " not adopted yet.\n" + describe(refused) + "What to do: fix or delete the listed objects");
         }
-        breaking(live, CrdCompatibility.between(live.described(crd.tree()), crd));
+        checkCompatible(live, CrdCompatibility.between(live.withSchemasOf(crd.tree()), crd));
     }
 
-    private static String told(List<String> refused) {
+    private static String describe(List<String> refused) {
         return refused.isEmpty()
                 ? ""
                 : "Objects that the new schema would refuse:\n  " + String.join("\n  ", refused) + "\n";
@@ -94,13 +94,13 @@ final class Refusals {
         var refused = new ArrayList<String>();
         try {
             client.objects().list(ListQuery.all(at), object -> {
-                var objections = SchemaObjections.to(object, schema);
-                if (!objections.isEmpty() && refused.size() <= NAMED) {
-                    refused.add(refused.size() == NAMED ? "and more" : Json.key(object) + ": " + objections.get(0));
+                var violations = SchemaObjections.to(object, schema);
+                if (!violations.isEmpty() && refused.size() <= MAX_NAMED) {
+                    refused.add(refused.size() == MAX_NAMED ? "and more" : Json.key(object) + ": " + violations.get(0));
                 }
             });
         } catch (ApiException e) {
-            refused.add("unknown, for they cannot be listed: " + e.status());
+            refused.add("unknown, because they cannot be listed: " + e.status());
         }
         return refused;
     }
@@ -109,10 +109,10 @@ final class Refusals {
     private JsonObject schema(String version) {
         List<JsonObject> versions = Json.objects(crd.tree(), "spec", "versions");
         return versions.stream()
-                .filter(wished -> Json.text(wished, "name").equals(version))
+                .filter(desired -> Json.text(desired, "name").equals(version))
                 .findFirst()
                 .or(() -> versions.stream().findFirst())
-                .map(wished -> Json.object(wished, "schema", "openAPIV3Schema"))
+                .map(desired -> Json.object(desired, "schema", "openAPIV3Schema"))
                 .orElseThrow();
     }
 }

@@ -44,7 +44,8 @@ public final class Conversion<S, T> {
 
     /** A kind at the version that all others are converted to and from. */
     public static <S, T> Conversion<S, T> hub(Kind<S, T> kind) {
-        return new Conversion<>(kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data", new Codec());
+        return new Conversion<>(
+                kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data", new Codec());
     }
 
     /** Adds a version with the same status type as the hub. */

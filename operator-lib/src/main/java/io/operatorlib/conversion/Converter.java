@@ -115,7 +115,8 @@ final class Converter {
     }
 
     /** Preserves the written body, unless the hub's body converts back to it. */
-    private static PreservedData preserveIfLossy(Spoke spoke, JsonObject whole, JsonObject written, PreservedData others) {
+    private static PreservedData preserveIfLossy(
+            Spoke spoke, JsonObject whole, JsonObject written, PreservedData others) {
         return convertsBack(spoke, whole, written)
                 ? others.without(spoke.version())
                 : others.with(spoke.version(), written);
@@ -156,7 +157,10 @@ final class Converter {
         }
         try {
             return Merge.objects(
-                    spoke.schema(), lastWritten, spoke.fromHub().apply(spoke.toHub().apply(lastWritten)), plain);
+                    spoke.schema(),
+                    lastWritten,
+                    spoke.fromHub().apply(spoke.toHub().apply(lastWritten)),
+                    plain);
         } catch (ConversionException e) {
             return plain; // the preserved data does not convert: another client wrote the annotation
         }

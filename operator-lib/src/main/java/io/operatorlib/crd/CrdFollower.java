@@ -141,7 +141,10 @@ public final class CrdFollower {
         listener.incomplete("");
         String lost = CrdCompatibility.between(now.needed(), live.json()).summary(Impact.BREAKING);
         LOG.error(
-                "a CRD was changed and lacks something that it had crd={} by={} lost=\"{}\"", crd, live.author(fieldManager), lost);
+                "a CRD was changed and lacks something that it had crd={} by={} lost=\"{}\"",
+                crd,
+                live.author(fieldManager),
+                lost);
         Optional<String> obstacle = policy == CrdPolicy.APPLY ? restore(crd, source, live) : Optional.of("");
         if (first && obstacle.equals(Optional.of(NOT_ALLOWED))) {
             listener.complete();
@@ -150,8 +153,8 @@ public final class CrdFollower {
         if (obstacle.isPresent()) {
             listener.incomplete("the CRD " + crd.name() + " was changed by " + live.author(fieldManager)
                     + " and lacks what stored objects may use: " + lost
-+ ". No object of its kind is reconciled, because each write would remove that data:"
-+ " apply the CRD of this release again"
+                    + ". No object of its kind is reconciled, because each write would remove that data:"
+                    + " apply the CRD of this release again"
                     + (obstacle.get().isEmpty() ? "" : " (" + obstacle.get() + ")"));
             client.awaitChange(live, REREAD_AFTER, scheduler);
         }

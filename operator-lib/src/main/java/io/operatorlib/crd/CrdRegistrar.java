@@ -102,8 +102,7 @@ public final class CrdRegistrar {
                 pause = lostRace ? Duration.ZERO : e.retryAfter().orElse(AFTER_FAILURE);
             }
             if (scheduler.nanoTime() - end >= 0) {
-                throw new CrdException(
-                        "the CRD " + crd + " is not served after " + TIMEOUT + ": " + waitingFor);
+                throw new CrdException("the CRD " + crd + " is not served after " + TIMEOUT + ": " + waitingFor);
             }
             scheduler.sleep(pause);
         }
@@ -190,7 +189,7 @@ public final class CrdRegistrar {
     private static void keepExisting(Crd crd, String reason, boolean served) {
         if (!served) {
             throw new CrdException("the CRD " + crd + " does not exist or does not serve that version, and is not"
-+ " applied because " + reason + "; apply it with kubectl, or allow the operator to patch"
+                    + " applied because " + reason + "; apply it with kubectl, or allow the operator to patch"
                     + " customresourcedefinitions");
         }
         LOG.warn("the CRD is left unchanged crd={} why=\"{}\"", crd, reason);

@@ -44,13 +44,13 @@ final class ReplacementCheck {
             return;
         }
         throw new CrdException("the CRD " + crd.name() + " is left unchanged, because the new one could break"
-+ " stored objects or requests of clients:\n  "
+                + " stored objects or requests of clients:\n  "
                 + report.changes(Impact.BREAKING).stream()
                         .map(CrdChange::toString)
                         .collect(Collectors.joining("\n  "))
                 + "\n" + describe(refused(live))
                 + "What to do: add a version with the new shape and a conversion, and leave this one as it was. Or,"
-+ " if nothing depends on what would break, apply the new CRD by hand: kubectl apply"
+                + " if nothing depends on what would break, apply the new CRD by hand: kubectl apply"
                 + " --server-side --force-conflicts -f (the policy PRINT prints it)");
     }
 
@@ -58,17 +58,17 @@ final class ReplacementCheck {
         List<String> refused = refused(live);
         if (!crd.adopts()) {
             throw new CrdException("the CRD " + crd.name() + " belongs to another program: it has no schema."
-+ " It is left unchanged, with versions "
+                    + " It is left unchanged, with versions "
                     + live.versions().stream()
                             .map(version -> Json.text(version, "name"))
                             .collect(Collectors.joining(", "))
                     + ".\n" + describe(refused)
                     + "What to do: stop the program that uses it, fix the listed objects, and adopt the CRD"
-+ " (Crd.adoptExisting) with a version for each existing one");
+                    + " (Crd.adoptExisting) with a version for each existing one");
         }
         if (!refused.isEmpty()) {
             throw new CrdException("the CRD " + crd.name() + " belongs to another program, has no schema, and is"
-+ " not adopted yet.\n" + describe(refused) + "What to do: fix or delete the listed objects");
+                    + " not adopted yet.\n" + describe(refused) + "What to do: fix or delete the listed objects");
         }
         checkCompatible(live, CrdCompatibility.between(live.withSchemasOf(crd.tree()), crd));
     }

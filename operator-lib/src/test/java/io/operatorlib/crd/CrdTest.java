@@ -327,7 +327,8 @@ class CrdTest {
     @Test
     void whatIsNoOtherVersionOfTheKindIsNoSpoke() {
         assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(THING))).hasMessageContaining("twice");
-        assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(OLD.clusterScoped()))).hasMessageContaining("not a version of");
+        assertThatThrownBy(() -> CRD.spoke(CrdVersion.of(OLD.clusterScoped())))
+                .hasMessageContaining("not a version of");
         assertThatThrownBy(() -> CRD.release("yesterday")).hasMessageContaining("1.4.0");
     }
 

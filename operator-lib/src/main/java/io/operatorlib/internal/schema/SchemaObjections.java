@@ -85,10 +85,10 @@ public final class SchemaObjections {
 
     private void members(JsonObject object, JsonObject schema, String path) {
         count(object.size(), schema, "Properties", path);
-        JsonObject properties = Json.violation(schema, "properties");
+        JsonObject properties = Json.object(schema, "properties");
         for (JsonElement name : Json.list(schema, "required")) {
             String required = name.getAsString();
-            if (!object.has(required) && !Json.violation(properties, required).has("default")) {
+            if (!object.has(required) && !Json.object(properties, required).has("default")) {
                 violation(path + "." + required, "is required");
             }
         }

@@ -3,8 +3,10 @@ package io.operatorlib.testing.internal;
 import io.operatorlib.testing.Crashed;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +78,31 @@ public final class Actor {
         return Thread.currentThread() == thread;
     }
 
-    StackTraceElement[] stack() {
+    /** Starts a wait that a wake-up, a timeout or an interrupt ends. */
+    void beginWait(String what) {
+        state = State.WAITING;
+        waitsFor = what;
+        woken = false;
+        interruptible = true;
+        wait++;
+    }
+
+    /** Throws if this actor was interrupted, and clears the interrupt. Called by the actor's own thread. */
+    void takeInterrupt() throws InterruptedException {
+        boolean flagged = Thread.interrupted();
+        if (interrupted || flagged) {
+            interrupted = false;
+            throw new InterruptedException("interrupted in the simulation");
+        }
+    }
+
+    /** The report for an actor that has blocked outside the simulation for that much real time, with its stack. */
+    String blockedFor(Duration realTime) {
         var bound = thread;
-        return bound == null ? new StackTraceElement[0] : bound.getStackTrace();
+        StackTraceElement[] stack = bound == null ? new StackTraceElement[0] : bound.getStackTrace();
+        return this + " blocks outside the simulation for more than " + realTime.toSeconds()
+                + " s. Wait only by Scheduler. Its stack:\n"
+                + Arrays.stream(stack).limit(30).map(frame -> "    " + frame).collect(Collectors.joining("\n"));
     }
 
     void giveTurn() {

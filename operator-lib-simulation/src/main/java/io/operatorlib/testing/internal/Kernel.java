@@ -4,7 +4,6 @@ import io.operatorlib.testing.Crashed;
 import io.operatorlib.testing.SimulationFailure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> The running actor makes a simulated call. The kernel checks the invariants, draws the next actor from
  * those that are ready, and lets it run; the first one parks until it is drawn itself. When no actor is ready, virtual
- * time jumps to the next timeout. The first actor is the driver: the test's own thread.
+ * time jumps to the next timeout. The first actor is the driver: the test's own thread. {@link RunQueue} holds
+ * the ready actors and the virtual time, and {@link RunChecks} the invariants and the failure.
  *
  * <p><b>Guarantees.</b> At most one actor runs. The same seed and the same program give the same order, in every JVM.
  * Every actor that is ready is drawn at some time. A violated invariant, an uncaught exception, a deadlock and a loop in
@@ -43,30 +43,20 @@ public final class Kernel {
     /** The deadline of a wait without a timeout. */
     static final long NEVER = Long.MAX_VALUE;
 
-    private record Check(String name, Runnable body) {}
-
     private final EventLog log;
     private final SplittableRandom choices;
     private final SimThreads threads;
     private final Actor driver;
     private final List<Actor> living = new ArrayList<>();
-    private final List<Actor> ready = new ArrayList<>();
-    private final List<Check> checks = new ArrayList<>();
+    private final RunQueue queue;
+    private final RunChecks checks = new RunChecks();
     private final List<String> escaped = new ArrayList<>();
-    private boolean checking;
-    private final Timers timers = new Timers();
 
     private Actor current;
-    private long nanos;
     private int actorsMade;
-    private int stepsAtThisInstant;
     private final AtomicLong steps = new AtomicLong();
-    private boolean changed;
     private long disturbances;
     private boolean closing;
-    private @Nullable BooleanSupplier driverWaitsFor;
-    private boolean driverFirst;
-    private @Nullable SimulationFailure failure;
 
     /**
      * Starts a run whose driver is the calling thread.
@@ -75,6 +65,7 @@ public final class Kernel {
      */
     public Kernel(long seed, SimThreads threads, String driverName, @Nullable Consumer<String> sink) {
         this.choices = new SplittableRandom(seed);
+        this.queue = new RunQueue(choices);
         this.threads = threads;
         this.log = new EventLog(sink);
         var outside = new ProcessRun(this, driverName, choices.split());
@@ -93,7 +84,7 @@ public final class Kernel {
     }
 
     public long nanos() {
-        return nanos;
+        return queue.nanos();
     }
 
     public long steps() {
@@ -106,7 +97,7 @@ public final class Kernel {
 
     /** Adds an invariant. It is checked between two steps whenever something has changed. */
     public void check(String name, Runnable body) {
-        checks.add(new Check(name, body));
+        checks.add(name, body);
     }
 
     /** Records an exception that a program threw and a library caught. */
@@ -136,7 +127,7 @@ public final class Kernel {
 
     /** Makes the kernel check the invariants before the next step. */
     public void changed() {
-        changed = true;
+        checks.changed();
     }
 
     /**
@@ -145,7 +136,7 @@ public final class Kernel {
      * @param digest of the data that came with it; 0 if none did
      */
     public void log(String what, long digest) {
-        log.add(nanos, current.name, what, digest);
+        log.add(nanos(), current.name, what, digest);
     }
 
     /** The digest of all events so far. */
@@ -162,7 +153,7 @@ public final class Kernel {
 
     /** Begins a simulated call of an incarnation, in the current actor. */
     public void enter(ProcessRun caller) {
-        if (checking) {
+        if (checks.running()) {
             throw new IllegalStateException("an invariant or an awaited condition made a simulated call of "
                     + caller.name()
                     + ". These conditions are evaluated between two steps, when no other thread can run."
@@ -174,7 +165,7 @@ public final class Kernel {
         }
         if (closing || caller.crashed() || current.incarnation.crashed()) {
             if (++current.callsAfterCrash > CALLS_AFTER_CRASH) {
-                fail(
+                checks.fail(
                         Invariants.PROGRESS,
                         current + " continues after its crash: it catches Throwable or Error, and tries again",
                         null);
@@ -189,7 +180,7 @@ public final class Kernel {
     public Actor fork(ProcessRun incarnation, String name, Runnable body) {
         var actor = new Actor(this, incarnation, incarnation.name() + "/" + name + "#" + ++actorsMade, body);
         living.add(actor);
-        mayRun(actor);
+        queue.add(actor);
         return actor;
     }
 
@@ -198,7 +189,7 @@ public final class Kernel {
         var me = current;
         me.state = Actor.State.READY;
         me.interruptible = false;
-        mayRun(me);
+        queue.add(me);
         step(me);
         if (me.interrupted) {
             me.interrupted = false;
@@ -214,33 +205,19 @@ public final class Kernel {
      */
     boolean await(String what, long deadline) throws InterruptedException {
         var me = current;
-        takeInterrupt(me);
-        me.state = Actor.State.WAITING;
-        me.waitsFor = what;
-        me.woken = false;
-        me.interruptible = true;
-        me.wait++;
-        if (deadline != NEVER) {
-            timers.add(Math.max(deadline, nanos), me);
-        }
+        me.takeInterrupt();
+        me.beginWait(what);
+        queue.wakeAt(deadline, me);
         step(me);
-        takeInterrupt(me);
+        me.takeInterrupt();
         return me.woken;
-    }
-
-    void takeInterrupt(Actor me) throws InterruptedException {
-        boolean flagged = Thread.interrupted();
-        if (me.interrupted || flagged) {
-            me.interrupted = false;
-            throw new InterruptedException("interrupted in the simulation");
-        }
     }
 
     /** Ends the wait of an actor, if it waits. */
     void wake(Actor actor) {
         if (actor.state == Actor.State.WAITING) {
             actor.woken = true;
-            makeReady(actor);
+            queue.makeReady(actor);
         }
     }
 
@@ -250,7 +227,7 @@ public final class Kernel {
         }
         actor.interrupted = true;
         if (actor.state == Actor.State.WAITING && actor.interruptible) {
-            makeReady(actor);
+            queue.makeReady(actor);
         }
     }
 
@@ -259,21 +236,14 @@ public final class Kernel {
         thaw(crashed);
         for (var actor : living) {
             if (actor.incarnation == crashed && actor.state == Actor.State.WAITING) {
-                makeReady(actor);
+                queue.makeReady(actor);
             }
         }
     }
 
     /** The virtual time after a duration, counted from now. */
     long deadlineIn(Duration time) {
-        if (time.isNegative() || time.isZero()) {
-            return nanos;
-        }
-        try {
-            return Math.addExact(nanos, time.toNanos());
-        } catch (ArithmeticException e) {
-            return NEVER;
-        }
+        return queue.deadlineIn(time);
     }
 
     // ---- the driver ----
@@ -287,28 +257,20 @@ public final class Kernel {
         if (condition.getAsBoolean()) {
             return true;
         }
-        driverWaitsFor = condition;
+        checks.await(condition);
         try {
             await(what, deadlineIn(atMost));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the test was interrupted", e);
         } finally {
-            driverWaitsFor = null;
+            checks.await(null);
         }
         return condition.getAsBoolean();
     }
 
     void throwFailure() {
-        if (failure != null) {
-            throw failure;
-        }
-    }
-
-    private void fail(String invariant, String message, @Nullable Throwable cause) {
-        if (failure == null) {
-            failure = new SimulationFailure(invariant, message, cause);
-        }
+        checks.throwFailure();
     }
 
     /** A line for each waiting actor, with what it waits for. */
@@ -328,20 +290,20 @@ public final class Kernel {
                 actor.incarnation.end();
                 actor.giveTurn();
                 if (!driver.awaitTurn(STUCK)) {
-                    throw new SimulationFailure(Invariants.PROGRESS, stuck(actor), null);
+                    throw new SimulationFailure(Invariants.PROGRESS, actor.blockedFor(STUCK), null);
                 }
                 current = driver;
             }
         }
         living.clear();
-        ready.clear();
+        queue.clear();
     }
 
     // ---- steps ----
 
     private void step(Actor me) {
         steps.incrementAndGet();
-        runChecks();
+        checks.run();
         handOver(next());
         if (me == driver) {
             throwFailure();
@@ -354,12 +316,7 @@ public final class Kernel {
     private void handOver(Actor next) {
         var me = current;
         if (next != me) {
-            current = next;
-            if (next.state == Actor.State.NEW) {
-                threads.assign(next);
-            }
-            next.state = Actor.State.RUNNING;
-            next.giveTurn();
+            resume(next);
             awaitTurn(me);
         }
         me.state = Actor.State.RUNNING;
@@ -373,7 +330,7 @@ public final class Kernel {
         long seen = -1;
         while (!me.awaitTurn(STUCK)) {
             if (steps.get() == seen) {
-                throw new SimulationFailure(Invariants.PROGRESS, stuck(current), null);
+                throw new SimulationFailure(Invariants.PROGRESS, current.blockedFor(STUCK), null);
             }
             seen = steps.get();
         }
@@ -388,12 +345,15 @@ public final class Kernel {
             return;
         }
         if (uncaught != null) {
-            fail(Invariants.NO_UNCAUGHT_EXCEPTION, "uncaught exception in " + actor + ": " + uncaught, uncaught);
+            checks.fail(Invariants.NO_UNCAUGHT_EXCEPTION, "uncaught exception in " + actor + ": " + uncaught, uncaught);
         }
         actor.joiners.forEach(this::wake);
         steps.incrementAndGet();
-        runChecks();
-        var next = next();
+        checks.run();
+        resume(next());
+    }
+
+    private void resume(Actor next) {
         current = next;
         if (next.state == Actor.State.NEW) {
             threads.assign(next);
@@ -402,112 +362,38 @@ public final class Kernel {
         next.giveTurn();
     }
 
-    private void runChecks() {
-        if (!changed || failure != null) {
-            return;
-        }
-        changed = false;
-        checking = true;
-        try {
-            checkAll();
-        } finally {
-            checking = false;
-        }
-    }
-
-    private void checkAll() {
-        for (var check : checks) {
-            try {
-                check.body().run();
-            } catch (Exception | AssertionError e) {
-                var detail = e.getMessage() == null ? "" : ": " + e.getMessage();
-                fail(check.name(), "invariant violated: " + check.name() + detail, e);
-                return;
-            }
-        }
-        try {
-            var awaited = driverWaitsFor;
-            if (awaited != null && awaited.getAsBoolean()) {
-                driverWaitsFor = null;
-                driverFirst = true;
-            }
-        } catch (Exception | AssertionError e) {
-            fail(Invariants.CONVERGES, "the awaited condition threw " + e, e);
-        }
-    }
-
     private Actor next() {
-        if (driverFirst) {
-            driverFirst = false;
+        if (checks.takeConditionMet()) {
             return driver;
         }
-        while (ready.isEmpty() && failure == null) {
-            passTime();
+        while (queue.isEmpty() && !checks.failed()) {
+            if (!queue.advanceTime()) {
+                checks.fail(
+                        Invariants.PROGRESS,
+                        "deadlock: no thread can run, and no timeout is pending\n" + waiting(),
+                        null);
+            }
         }
-        if (failure == null && ++stepsAtThisInstant > STEPS_AT_ONE_INSTANT) {
-            fail(
-                    Invariants.PROGRESS,
-                    "endless loop: " + STEPS_AT_ONE_INSTANT + " steps at the same virtual time, the last one by "
-                            + current,
-                    null);
+        if (!checks.failed() && queue.countStep() > STEPS_AT_ONE_INSTANT) {
+            String problem = "endless loop: " + STEPS_AT_ONE_INSTANT + " steps at the same virtual time";
+            checks.fail(Invariants.PROGRESS, problem + ", the last one by " + current, null);
         }
-        if (failure != null) {
-            ready.remove(driver);
+        if (checks.failed()) {
+            queue.remove(driver);
             return driver;
         }
-        int size = ready.size();
-        int index = size == 1 ? 0 : choices.nextInt(size);
-        var chosen = ready.get(index);
-        var last = ready.remove(size - 1);
-        if (index < size - 1) {
-            ready.set(index, last);
-        }
-        log.add(nanos, chosen.name, EventLog.SWITCH, 0);
+        var chosen = queue.draw();
+        log.add(nanos(), chosen.name, EventLog.SWITCH, 0);
         return chosen;
-    }
-
-    private void passTime() {
-        var due = timers.next();
-        if (due.isEmpty()) {
-            fail(Invariants.PROGRESS, "deadlock: no thread can run, and no timeout is pending\n" + waiting(), null);
-            return;
-        }
-        if (timers.time() > nanos) {
-            nanos = timers.time();
-            stepsAtThisInstant = 0;
-        }
-        due.forEach(this::makeReady);
-    }
-
-    private void makeReady(Actor actor) {
-        actor.state = Actor.State.READY;
-        mayRun(actor);
-    }
-
-    private void mayRun(Actor actor) {
-        (actor.incarnation.frozen() ? actor.incarnation.held() : ready).add(actor);
     }
 
     /** Pauses all actors of an incarnation, while virtual time goes on. */
     public void freeze(ProcessRun incarnation) {
-        incarnation.freeze(true);
-        ready.removeIf(
-                actor -> actor.incarnation == incarnation && incarnation.held().add(actor));
+        queue.freeze(incarnation);
     }
 
     /** Resumes the actors of a paused incarnation. */
     public void thaw(ProcessRun incarnation) {
-        incarnation.freeze(false);
-        ready.addAll(incarnation.held());
-        incarnation.held().clear();
-    }
-
-    private static String stuck(Actor actor) {
-        return actor + " blocks outside the simulation for more than " + STUCK.toSeconds()
-                + " s. Wait only by Scheduler. Its stack:\n"
-                + Arrays.stream(actor.stack())
-                        .limit(30)
-                        .map(frame -> "    " + frame)
-                        .collect(Collectors.joining("\n"));
+        queue.thaw(incarnation);
     }
 }

@@ -1,15 +1,21 @@
 package io.operatorlib.testing.engine;
 
+import static io.operatorlib.testing.engine.OtherKinds.CARD;
+import static io.operatorlib.testing.engine.OtherKinds.CARDS;
+import static io.operatorlib.testing.engine.OtherKinds.CRDS;
+import static io.operatorlib.testing.engine.OtherKinds.LETTER;
+import static io.operatorlib.testing.engine.OtherKinds.MONITOR;
+import static io.operatorlib.testing.engine.OtherKinds.MONITORS;
+import static io.operatorlib.testing.engine.OtherKinds.crd;
+import static io.operatorlib.testing.engine.OtherKinds.installMonitors;
+import static io.operatorlib.testing.engine.OtherKinds.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
-import io.operatorlib.Kind;
-import io.operatorlib.ModelKind;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -19,103 +25,20 @@ import io.operatorlib.Selection;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.engine.OtherKinds.CardSpec;
+import io.operatorlib.testing.engine.OtherKinds.Letter;
 import io.operatorlib.testing.engine.World.GreetingSpec;
 import io.operatorlib.testing.engine.World.GreetingStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Children and watched objects of kinds that are not Kubernetes' own. */
 class OtherKindsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-
-    record CardSpec(String text) {}
-
-    record CardStatus(boolean sent) {}
-
-    private static final Kind<CardSpec, CardStatus> CARD =
-            Kind.of("post.example.com", "v1", "Card", CardSpec.class, CardStatus.class);
-
-    /** With a plural and a scope that no rule gives. */
-    private static final UntypedKind MONITOR = UntypedKind.of("monitoring.example.com/v1beta1", "Redis");
-
-    private static final String MONITORS = "/apis/monitoring.example.com/v1beta1/namespaces/default/redis";
-    private static final String CARDS = "/apis/post.example.com/v1/namespaces/default/cards";
-
-    /** As client-java's generator makes them. */
-    public static final class Letter implements KubernetesObject {
-        private @Nullable String apiVersion;
-        private @Nullable String kind;
-        private @Nullable V1ObjectMeta metadata;
-
-        @SuppressWarnings("UnusedVariable") // written as JSON
-        private @Nullable CardSpec spec;
-
-        static Letter of(V1ObjectMeta metadata, String text) {
-            var letter = new Letter();
-            letter.metadata = metadata;
-            letter.spec = new CardSpec(text);
-            return letter;
-        }
-
-        @Override
-        public @Nullable V1ObjectMeta getMetadata() {
-            return metadata;
-        }
-
-        @Override
-        public @Nullable String getApiVersion() {
-            return apiVersion;
-        }
-
-        @Override
-        public @Nullable String getKind() {
-            return kind;
-        }
-    }
-
-    private static final ModelKind<Letter> LETTER = ModelKind.of(Letter.class, "post.example.com/v1", "Card");
-
-    private static String crd(String group, String version, String kind, String plural, String scope) {
-        return """
-                {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
-                 "metadata": {"name": "%4$s.%1$s"},
-                 "spec": {"group": "%1$s", "scope": "%5$s",
-                   "names": {"kind": "%3$s", "listKind": "%3$sList", "plural": "%4$s", "singular": "%4$s"},
-                   "versions": [{"name": "%2$s", "served": true, "storage": true, "schema": {"openAPIV3Schema":
-                     {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
-                """.formatted(group, version, kind, plural, scope);
-    }
-
-    private static void installMonitors(World world) {
-        world.post(CRDS, crd("monitoring.example.com", "v1beta1", "Redis", "redis", "Namespaced"));
-    }
-
-    private static V1ConfigMap page(Observed<GreetingSpec, GreetingStatus> seen) {
-        return new V1ConfigMap()
-                .metadata(seen.childMeta("page"))
-                .data(Map.of("text", String.valueOf(seen.spec().text())));
-    }
-
-    private static DynamicKubernetesObject monitor(Observed<GreetingSpec, GreetingStatus> seen) {
-        return MONITOR.object(
-                seen.childMeta("monitor"),
-                Map.of(
-                        "spec",
-                        Map.of(
-                                "port",
-                                8080,
-                                "text",
-                                String.valueOf(seen.spec().text()),
-                                "paths",
-                                List.of("/metrics"))));
-    }
 
     /** A controller that keeps one object for each greeting, and counts those that it sees. */
     private static <O extends KubernetesObject> Controller<GreetingSpec, GreetingStatus> keeping(
@@ -181,7 +104,7 @@ class OtherKindsTest {
     void objectsWithoutAClassAreKeptWhateverTheirPluralIs() {
         try (var world = new World()) {
             installMonitors(world);
-            world.start(keeping(MONITOR, OtherKindsTest::monitor));
+            world.start(keeping(MONITOR, OtherKinds::monitor));
             assertKept(world, MONITORS + "/hello-monitor");
             assertThat(Json.number(0, world.find(MONITORS + "/hello-monitor").orElseThrow(), "spec", "port"))
                     .isEqualTo(8080);
@@ -237,86 +160,6 @@ class OtherKindsTest {
                                     .equals("b"));
             world.sim.pass(World.SOON);
             world.sim.quiet(LONG);
-        }
-    }
-
-    @Test
-    void aKindThatIsInstalledLaterOrRemovedIsNamedAndStopsNothingElse() {
-        try (var world = new World()) {
-            var served = new TreeSet<Boolean>();
-            world.start(Controller.of(World.GREETING)
-                    .owns(MONITOR)
-                    .owns(V1ConfigMap.class)
-                    .reconcile(seen -> {
-                        served.add(seen.served(MONITOR));
-                        return Plan.of(new GreetingStatus(seen.owned(MONITOR).size()))
-                                .apply(monitor(seen))
-                                .apply(page(seen));
-                    }));
-            world.greet("hello", "one");
-            world.sim.eventually(World.SOON, "what is missing is named", () -> missing(world, "Redis"));
-            assertThat(world.map("hello-page")).isPresent();
-            assertThat(world.running.get(0).ready()).isTrue();
-            assertThat(world.running.get(0).problems()).isEmpty();
-            assertThat(served).containsExactly(false);
-
-            installMonitors(world);
-            world.settle("hello");
-            assertThat(world.find(MONITORS + "/hello-monitor")).isPresent();
-            world.sim.eventually(World.SOON, "it is observed", () -> served.contains(true));
-            world.sim.pass(World.SOON);
-            world.sim.quiet(LONG);
-
-            world.delete(CRDS + "/redis.monitoring.example.com");
-            world.sim.eventually(Duration.ofMinutes(1), "it is named again", () -> missing(world, "Redis"));
-            assertThat(world.running.get(0).ready()).isTrue();
-            world.patchGreeting("hello", "{'spec':{'text':'two'}}");
-            world.sim.eventually(
-                    World.SOON,
-                    "the rest works on",
-                    () -> Json.text(world.map("hello-page").orElseThrow(), "data", "text")
-                            .equals("two"));
-
-            installMonitors(world);
-            world.settle("hello");
-            assertThat(world.find(MONITORS + "/hello-monitor")).isPresent();
-        }
-    }
-
-    private static boolean missing(World world, String kind) {
-        return world.conditionObject("hello", "Reconciled")
-                .filter(condition -> Json.text(condition, "reason").equals("KindNotServed")
-                        && Json.text(condition, "message").contains(kind))
-                .isPresent();
-    }
-
-    @Test
-    void aFinalizerIsRemovedThoughTheKindOfAChildIsGone() {
-        try (var world = new World()) {
-            installMonitors(world);
-            world.start(Controller.of(World.GREETING)
-                    .owns(MONITOR)
-                    .finalizer("example.com/monitor")
-                    .reconcile(seen -> {
-                        if (!seen.deleting()) {
-                            return Plan.of(new GreetingStatus(1))
-                                    .finalizer("example.com/monitor")
-                                    .apply(monitor(seen));
-                        }
-                        Plan<GreetingStatus> plan = Plan.withoutStatus();
-                        for (var each : seen.owned(MONITOR)) {
-                            plan = plan.delete(each);
-                        }
-                        return plan;
-                    }));
-            world.greet("hello", "one");
-            world.settle("hello");
-            world.delete(CRDS + "/redis.monitoring.example.com");
-            world.deleteGreeting("hello");
-            world.sim.eventually(
-                    Duration.ofMinutes(1),
-                    "it is gone",
-                    () -> world.greeting("hello").isEmpty());
         }
     }
 

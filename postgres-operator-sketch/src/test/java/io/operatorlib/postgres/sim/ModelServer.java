@@ -5,7 +5,6 @@ import io.operatorlib.postgres.InstanceState.Data;
 import io.operatorlib.postgres.instance.Server;
 import io.operatorlib.testing.SimPorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,7 @@ final class ModelServer implements Server {
     private final SimPorts ports;
     private final BooleanSupplier alive;
     private final ModelData data;
+    private final ModelEffects effects;
     private final ModelParameters parameters = new ModelParameters();
 
     /** Whether its processes stand still. */
@@ -63,6 +63,7 @@ final class ModelServer implements Server {
         this.ports = ports;
         this.data = data;
         this.alive = alive;
+        this.effects = new ModelEffects(name, world, ports);
     }
 
     // ---- what the world sees ----
@@ -156,23 +157,23 @@ final class ModelServer implements Server {
     @Override
     public void epoch(long number) throws IOException {
         if (data.epoch != number) {
-            act("notes epoch " + number, () -> data.epoch = number);
+            effects.run("notes epoch " + number, () -> data.epoch = number);
         }
     }
 
     @Override
     public void initialise(Designation told) throws IOException, InterruptedException {
-        pause(COPIES);
+        effects.pause(COPIES);
         epoch(told.epoch());
-        act("makes data", () -> {
+        effects.run("makes data", () -> {
             data.files = new ModelData.Files(world.newSystem(), Wal.first(), false);
         });
     }
 
     @Override
     public void copy(String host) throws IOException, InterruptedException {
-        pause(COPIES);
-        act("copies " + host, () -> {
+        effects.pause(COPIES);
+        effects.run("copies " + host, () -> {
             ModelData.Files source = source(host);
             data.files = new ModelData.Files(source.system, source.log, true);
             data.files.replicator = true;
@@ -182,7 +183,7 @@ final class ModelServer implements Server {
 
     @Override
     public void rewind(String host) throws IOException, InterruptedException {
-        pause(REWINDS);
+        effects.pause(REWINDS);
         ModelData.Files mine = files();
         int there = ports.call(
                 name + " compares with " + host,
@@ -194,9 +195,9 @@ final class ModelServer implements Server {
             throw new IOException("pg_rewind failed");
         }
         if (there != mine.log.timeline() || mine.torn) {
-            act("begins to rewind", () -> mine.torn = true);
-            pause(REWINDS);
-            act("rewinds to " + host, () -> {
+            effects.run("begins to rewind", () -> mine.torn = true);
+            effects.pause(REWINDS);
+            effects.run("rewinds to " + host, () -> {
                 ModelData.Files source = source(host);
                 Wal common = mine.log.common(source.log);
                 world.check(
@@ -210,17 +211,17 @@ final class ModelServer implements Server {
                 mine.torn = false;
             });
         }
-        act("is to follow", () -> mine.standby = true);
+        effects.run("is to follow", () -> mine.standby = true);
     }
 
     @Override
     public void discard() throws IOException {
-        act("discards its data", () -> data.files = null);
+        effects.run("discards its data", () -> data.files = null);
     }
 
     @Override
     public boolean followable(String host) throws InterruptedException {
-        pause(Duration.ofMillis(20));
+        effects.pause(Duration.ofMillis(20));
         return ports.call(
                 name + " asks " + host,
                 () -> world.reach(name, host)
@@ -249,7 +250,7 @@ final class ModelServer implements Server {
 
     @Override
     public void start() throws IOException {
-        act("starts", () -> {
+        effects.run("starts", () -> {
             started = !files().torn && ModelParameters.letStart(files());
             recovering = files().standby;
             upAt = world.nanos() + STARTS.toNanos();
@@ -264,8 +265,8 @@ final class ModelServer implements Server {
     @Override
     public void stop(boolean orderly) throws IOException, InterruptedException {
         if (running()) {
-            pause(STOPS);
-            act("stops" + (orderly ? "" : " at once"), () -> {
+            effects.pause(STOPS);
+            effects.run("stops" + (orderly ? "" : " at once"), () -> {
                 if (orderly) {
                     world.lastWords(this);
                 } else {
@@ -282,7 +283,7 @@ final class ModelServer implements Server {
         if (files().settings.filter(next::same).isPresent()) {
             return false;
         }
-        act("is configured", () -> {
+        effects.run("is configured", () -> {
             files().settings = Optional.of(next);
             files().parameters = Optional.of(next.parameters());
             if (started) {
@@ -305,8 +306,8 @@ final class ModelServer implements Server {
 
     @Override
     public void promote(long epoch) throws IOException, InterruptedException {
-        pause(PROMOTES);
-        act("is promoted", () -> {
+        effects.pause(PROMOTES);
+        effects.run("is promoted", () -> {
             if (!up() || !recovering) {
                 throw new IOException("it is no standby that runs");
             }
@@ -344,14 +345,14 @@ final class ModelServer implements Server {
     @Override
     public void admitReplicas() {
         if (up() && !files().replicator) {
-            silently("admits replicas", () -> files().replicator = true);
+            effects.runIgnoringFailure("admits replicas", () -> files().replicator = true);
         }
     }
 
     @Override
     public void keepFor(List<String> replicas) {
         if (up() && !files().slots.equals(new TreeSet<>(replicas))) {
-            silently("keeps for " + replicas, () -> {
+            effects.runIgnoringFailure("keeps for " + replicas, () -> {
                 files().slots.clear();
                 files().slots.addAll(replicas);
             });
@@ -384,42 +385,5 @@ final class ModelServer implements Server {
                         : " " + files.log.history() + " to " + files.log.end()
                                 + (files.standby ? " standby" : "") + (files.torn ? " torn" : "")
                                 + " slots " + files.slots + " waits for " + waitsFor());
-    }
-
-    // ---- effects ----
-
-    private interface Act {
-        void run() throws IOException;
-    }
-
-    private void act(String what, Act act) throws IOException {
-        try {
-            ports.effect(
-                    name + " " + what,
-                    () -> {
-                        try {
-                            act.run();
-                            return name;
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    },
-                    () -> new UncheckedIOException(new IOException("it is not known whether it " + what)));
-        } catch (UncheckedIOException e) {
-            throw Objects.requireNonNull(e.getCause());
-        }
-    }
-
-    /** As statements do whose answer nobody reads. */
-    private void silently(String what, Act act) {
-        try {
-            act(what, act);
-        } catch (IOException e) {
-            world.note(name + " " + what + ": " + e.getMessage());
-        }
-    }
-
-    private void pause(Duration time) throws InterruptedException {
-        ports.scheduler().sleep(time);
     }
 }

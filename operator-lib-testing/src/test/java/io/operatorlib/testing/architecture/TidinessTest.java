@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** How the sources of the library and of its test tools look. */
+/** The length of all Java files, and the layout of the sources of the library and its test tools. */
 class TidinessTest {
     private static final List<Path> SOURCES = Stream.of(
                     "operator-lib", "operator-lib-apiserver", "operator-lib-simulation", "operator-lib-local-cluster")
             .map(module -> Path.of("..", module, "src/main/java"))
             .toList();
 
-    /** A longer file is more than one thing. */
-    private static final int LONGEST = 400;
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** Longer, and one thing: whose turn it is. */
-    private static final List<String> ONE_ALGORITHM = List.of("Kernel.java");
+    /** The limit for every Java file of the repository, tests included: a longer file has more than one job. */
+    private static final int MAX_LINES = 400;
 
     /** Most files are shorter than this. */
     private static final int USUAL = 200;
@@ -47,15 +47,36 @@ class TidinessTest {
         }
     }
 
+    /** The Java files below a folder, without build output and hidden folders. */
+    private static Stream<Path> checkedInJavaFiles(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.toList().stream().flatMap(entry -> {
+                String name = entry.getFileName().toString();
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    return name.equals("target") || name.startsWith(".") ? Stream.empty() : checkedInJavaFiles(entry);
+                }
+                return name.endsWith(".java") ? Stream.of(entry) : Stream.empty();
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Test
-    void noFileIsLongAndMostAreShort() {
+    void noJavaFileOfAnyModuleIsTooLong() {
+        List<Path> files = checkedInJavaFiles(ROOT).toList();
+        assertThat(files)
+                .as("more than the library's sources are found")
+                .hasSizeGreaterThan(sources().size());
+        assertThat(files.stream().filter(file -> lines(file).size() > MAX_LINES).map(ROOT::relativize))
+                .as("files with more than %d lines: split each by responsibility", MAX_LINES)
+                .isEmpty();
+    }
+
+    @Test
+    void mostFilesOfTheLibraryAreShort() {
         List<Path> sources = sources();
         assertThat(sources).as("sources are found").hasSizeGreaterThan(200);
-        assertThat(sources.stream()
-                        .filter(file -> lines(file).size() > LONGEST)
-                        .filter(file ->
-                                !ONE_ALGORITHM.contains(file.getFileName().toString())))
-                .isEmpty();
         assertThat(sources.stream().filter(file -> lines(file).size() <= USUAL).count())
                 .isGreaterThan(sources.size() * 8L / 10);
     }

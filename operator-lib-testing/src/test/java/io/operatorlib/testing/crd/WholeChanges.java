@@ -138,7 +138,11 @@ final class WholeChanges {
                         "v1: version removed while objects may be stored in it",
                         both("v1"),
                         definition(version("v2", true, TEXT))),
-                of("BREAKING!", "v2: no longer served, and nobody was warned", both("v1"), unserved(both("v1"), false)),
+                of(
+                        "BREAKING!",
+                        "v2: no longer served, and clients were not warned",
+                        both("v1"),
+                        unserved(both("v1"), false)),
                 of(
                         "RISKY",
                         "v2: no longer served, after it was deprecated",

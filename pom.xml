@@ -27,6 +27,7 @@
     <module>etcd-quickstart</module>
     <module>postgres-operator-sketch</module>
     <module>operator-archetype</module>
+    <module>benchmarks</module>
     <module>compatibility</module>
     <module>docs</module>
   </modules>
@@ -363,14 +364,6 @@
       </build>
     </profile>
 
-    <!-- A module of its own, left out of every ordinary build: it measures, and asserts nothing. -->
-    <profile>
-      <id>benchmarks</id>
-      <modules>
-        <module>benchmarks</module>
-      </modules>
-    </profile>
-
     <!-- The sizes that promises name, where the daily ones are smaller. -->
     <profile>
       <id>nightly</id>
@@ -453,7 +446,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:SameNameButDifferent:OFF -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jmh_generated/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:SameNameButDifferent:OFF -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
                 </compilerArgs>
               </configuration>
             </plugin>

@@ -12,7 +12,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- SideBySide, QueueBenchmark, HeapPerPod or ServerSpeed -->
+    <!-- a main class of this module; docs/project/benchmarks.md lists them -->
     <benchmark>SideBySide</benchmark>
     <resources>2000</resources>
     <idle>20</idle>
@@ -74,34 +74,45 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>run</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <executable>${java.home}/bin/java</executable>
-          <arguments>
-            <argument>-Dresources=${resources}</argument>
-            <argument>-Didle=${idle}</argument>
-            <argument>-Dservers=${servers}</argument>
-            <argument>-Dlibraries=${libraries}</argument>
-            <argument>-Doptions=${options}</argument>
-            <argument>-Darchive=${archive}</argument>
-            <argument>-Djar=${project.build.directory}/${project.build.finalName}.jar</argument>
-            <argument>-cp</argument>
-            <classpath/>
-            <argument>io.operatorlib.benchmarks.${benchmark}</argument>
-          </arguments>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Every build compiles the benchmarks; only this profile runs one. -->
+    <profile>
+      <id>benchmarks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-Dresources=${resources}</argument>
+                <argument>-Didle=${idle}</argument>
+                <argument>-Dservers=${servers}</argument>
+                <argument>-Dlibraries=${libraries}</argument>
+                <argument>-Doptions=${options}</argument>
+                <argument>-Darchive=${archive}</argument>
+                <argument>-Djar=${project.build.directory}/${project.build.finalName}.jar</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>io.operatorlib.benchmarks.${benchmark}</argument>
+              </arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

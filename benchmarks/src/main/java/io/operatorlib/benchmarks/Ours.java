@@ -33,7 +33,7 @@ public final class Ours {
                         .owns(V1ConfigMap.class)
                         .workers(Work.WORKERS)
                         .reconcile(Ours::reconcile))
-                .http(0)
+                .httpPort(0)
                 .run();
     }
 }

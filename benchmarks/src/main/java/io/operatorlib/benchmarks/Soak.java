@@ -52,7 +52,7 @@ public final class Soak {
                             .owns(V1ConfigMap.class)
                             .workers(Work.WORKERS)
                             .reconcile(LargePages::reconcile))
-                    .http(0)
+                    .httpPort(0)
                     .run();
         }
     }

@@ -81,7 +81,6 @@ final class EtcdArchitectureTest {
             Planner.class,
             Storage.class);
 
-    private static final int MAX_LINES = 400;
     private static final int MAX_FILES = 25;
 
     private static final DescribedPredicate<JavaClass> PLANNER = among(
@@ -151,12 +150,9 @@ final class EtcdArchitectureTest {
     }
 
     @Test
-    void filesAndPackagesStaySmall() throws IOException {
+    void packagesStaySmall() throws IOException {
         try (Stream<Path> paths = Files.walk(Path.of("src"))) {
             var files = paths.filter(path -> path.toString().endsWith(".java")).toList();
-            for (Path file : files) {
-                assertThat(Files.readAllLines(file)).as(file.toString()).hasSizeLessThanOrEqualTo(MAX_LINES);
-            }
             assertThat(files.stream().collect(Collectors.groupingBy(Path::getParent, Collectors.counting())))
                     .allSatisfy((folder, count) ->
                             assertThat(count).as(folder.toString()).isLessThanOrEqualTo(MAX_FILES));

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Reads and writes the cluster as an administrator, without faults. */
@@ -29,6 +30,11 @@ public final class ClusterClient {
     private static final int DISCOVERY_ATTEMPTS = 50;
 
     private static final Duration DISCOVERY_PAUSE = Duration.ofMillis(200);
+
+    /** A real API server answers 429 until the cache of a new CRD is filled, which is slow on a busy machine. */
+    private static final int THROTTLED_ATTEMPTS = 150;
+
+    private static final Duration THROTTLED_PAUSE = Duration.ofMillis(200);
 
     /** Logs, locks, and the cluster's own bookkeeping. */
     private static final Set<String> NOT_COMPARED = Set.of(
@@ -120,7 +126,7 @@ public final class ClusterClient {
 
     private void send(Manifest manifest, ApiRequest request) {
         try {
-            client.send(request);
+            sendWithRetries(request);
         } catch (ApiException e) {
             throw refused(manifest, e);
         }
@@ -216,12 +222,30 @@ public final class ClusterClient {
 
     private JsonObject sendIfFound(ApiRequest request) {
         try {
-            return client.send(request);
+            return sendWithRetries(request);
         } catch (ApiException e) {
             if (e.code() == 404) {
                 return new JsonObject();
             }
             throw e;
+        }
+    }
+
+    private JsonObject sendWithRetries(ApiRequest request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return client.send(request);
+            } catch (ApiException e) {
+                if (e.code() != 429 || attempt == THROTTLED_ATTEMPTS) {
+                    throw e;
+                }
+            }
+            try {
+                Thread.sleep(THROTTLED_PAUSE.toMillis());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException();
+            }
         }
     }
 }

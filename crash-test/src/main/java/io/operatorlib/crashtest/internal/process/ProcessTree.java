@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -38,6 +39,7 @@ final class ProcessTree {
     private final Set<ProcessHandle> members = new LinkedHashSet<>();
     private Duration cpu = Duration.ZERO;
     private int samples;
+    private boolean prioritySet;
 
     ProcessTree(ProcessBuilder builder) throws IOException {
         Optional<String> setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
@@ -66,6 +68,7 @@ final class ProcessTree {
 
     /** Whether a thread computes, or waits for a CPU or a disk. CPU time alone misses a starved process. */
     boolean busy() {
+        prioritySet = prioritySet || setSessionPriority();
         if (samples++ % SAMPLES_PER_SEARCH == 0) {
             search();
         }
@@ -77,6 +80,27 @@ final class ProcessTree {
                 .flatMap(member -> member.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
         return cpu.minus(before).abs().compareTo(IDLE_CPU) > 0;
+    }
+
+    /**
+     * Gives the session the nice value of its first process, and returns whether that is done. Linux can share the CPU
+     * among sessions first ("autogroup" in sched(7)), and a new session has full priority even under {@code nice}.
+     */
+    private boolean setSessionPriority() {
+        String pid = Long.toString(root.pid());
+        Stat stat = Stat.of(PROC.resolve(pid));
+        if (!stat.session().equals(pid)) {
+            return false; // until setsid has run, this is the user's session
+        }
+        Path group = PROC.resolve(pid).resolve("autogroup");
+        try {
+            if (stat.nice() > 0 && Files.exists(group)) {
+                Files.writeString(group, Integer.toString(stat.nice()), StandardOpenOption.WRITE);
+            }
+            return true;
+        } catch (IOException tooSoon) {
+            return false; // without privileges, Linux accepts ten changes a second
+        }
     }
 
     /** Sends SIGKILL to all, and waits for the first process. */
@@ -118,16 +142,18 @@ final class ProcessTree {
         }
     }
 
-    /** Fields 3 and 6 of proc_pid_stat(5); empty if the process has exited. */
-    private record Stat(String state, String session) {
+    /** Fields 3, 6 and 19 of proc_pid_stat(5); empty if the process has exited. */
+    private record Stat(String state, String session, int nice) {
         static Stat of(Path folder) {
             try {
                 String line = Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1);
                 String[] fields =
-                        line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 5);
-                return fields.length < 5 ? new Stat("", "") : new Stat(fields[0], fields[3]);
+                        line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 18);
+                return fields.length < 18
+                        ? new Stat("", "", 0)
+                        : new Stat(fields[0], fields[3], Integer.parseInt(fields[16]));
             } catch (IOException exited) {
-                return new Stat("", "");
+                return new Stat("", "", 0);
             }
         }
     }

@@ -186,6 +186,7 @@ public final class Run {
         if (starting()) {
             throw new CannotTestException("the operator did not list or watch anything within " + timeout
                     + ". It must use the variable KUBECONFIG, or get {kubeconfig} as an argument."
+                    + " If it starts slowly, raise --timeout."
                     + logExcerpt(operator.log()));
         }
         if (plan.expected().isEmpty() && !stillChanging.isEmpty()) {

@@ -128,7 +128,7 @@ class CrashTestTest {
     void anOperatorThatNeverConnectsIsAnError() {
         assertThat(test(List.of("sleep", "600"), "--quiet=100ms", "--timeout=400ms"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("It must use the variable KUBECONFIG");
+        assertThat(err.toString()).contains("It must use the variable KUBECONFIG", "raise --timeout");
     }
 
     @ParameterizedTest
@@ -170,6 +170,25 @@ class CrashTestTest {
             tool.destroy();
             tool.waitFor();
         }
+    }
+
+    @Test
+    void underNiceTheSessionOfTheOperatorHasLowPriorityToo() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "the kernel has no autogroups");
+        assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "setsid is not installed");
+        String operator = "until grep 'nice 19' /proc/self/autogroup; do sleep 0.1; done";
+        var command = new ArrayList<>(List.of("nice", "-n", "19"));
+        command.addAll(
+                java(CrashTest.class, "--apply", source, "--parallel=1", "--timeout=20s", "--", "sh", "-c", operator));
+        Path output = folder.resolve("output");
+
+        new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectError(output.toFile())
+                .start()
+                .waitFor();
+
+        assertThat(output).content().containsPattern("/autogroup-\\d+ nice 19");
     }
 
     /** The search interrupts control runs that it no longer needs. */

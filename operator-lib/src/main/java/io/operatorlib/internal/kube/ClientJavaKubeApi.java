@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,7 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import okhttp3.Call;
+import okhttp3.CipherSuite;
 import okhttp3.ConnectionPool;
+import okhttp3.ConnectionSpec;
 import okhttp3.Dispatcher;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -97,7 +101,23 @@ public final class ClientJavaKubeApi implements KubeApi {
         ThreadPoolExecutor threads = threads();
         Dispatcher dispatcher = dispatcher(threads);
         return ClusterDiscovery.ofProcess(
-                () -> configured(new OkHttpClient.Builder(), dispatcher), InstantSource.system(), threads);
+                () -> configured(new OkHttpClient.Builder(), dispatcher)
+                        .connectionSpecs(List.of(preferringChaCha20(), ConnectionSpec.CLEARTEXT)),
+                InstantSource.system(),
+                threads);
+    }
+
+    /**
+     * OkHttp's cipher suites, with ChaCha20 first. Only code of the optimizing compiler uses the CPU's instructions for
+     * AES; until then, and for ever with {@code -XX:TieredStopAtLevel=1}, AES takes three to four times as long.
+     */
+    private static ConnectionSpec preferringChaCha20() {
+        var suites = Objects.requireNonNull(ConnectionSpec.MODERN_TLS.cipherSuites()).stream()
+                .sorted(Comparator.comparing(suite -> !suite.javaName().contains("CHACHA20")))
+                .toArray(CipherSuite[]::new);
+        return new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
+                .cipherSuites(suites)
+                .build();
     }
 
     private static Dispatcher dispatcher(ThreadPoolExecutor threads) {

@@ -81,6 +81,14 @@ class KubeconfigConnectionTest {
     }
 
     @Test
+    void theClientPrefersTheCipherThatIsFastWithoutTheOptimizingCompiler() throws Exception {
+        server = new SecureServer("127.0.0.1", request -> true);
+        status(client(trusted(), "token: t"));
+
+        assertThat(server.seen.take().cipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+    }
+
+    @Test
     void aRenewedClientCertificateIsShownAfterTheOldOneWasRefused() throws Exception {
         server = new SecureServer("127.0.0.1", request -> request.certificate().equals("new"));
         write(server.client("old"));

@@ -41,7 +41,7 @@ final class SecureServer implements AutoCloseable {
      *
      * @param certificate the common name of the client certificate; empty for none
      */
-    record Seen(String certificate, Headers headers) {}
+    record Seen(String certificate, Headers headers, String cipherSuite) {}
 
     final Credential authority = Certificates.authority("test", Instant.now(), DAY);
     final BlockingQueue<Seen> seen = new LinkedBlockingQueue<>();
@@ -66,6 +66,7 @@ final class SecureServer implements AutoCloseable {
             public void configure(HttpsParameters parameters) {
                 var wanted = context.getDefaultSSLParameters();
                 wanted.setWantClientAuth(true);
+                wanted.setUseCipherSuitesOrder(false); // like a kube-apiserver, it follows the client
                 parameters.setSSLParameters(wanted);
             }
         });
@@ -107,7 +108,11 @@ final class SecureServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
-            var request = new Seen(certificate((HttpsExchange) exchange), exchange.getRequestHeaders());
+            var secure = (HttpsExchange) exchange;
+            var request = new Seen(
+                    certificate(secure),
+                    exchange.getRequestHeaders(),
+                    secure.getSSLSession().getCipherSuite());
             seen.add(request);
             exchange.sendResponseHeaders(accepts.test(request) ? 200 : 401, 2);
             exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));

@@ -146,7 +146,9 @@
               <jvmFlag>-XX:+UseSerialGC</jvmFlag>
               <jvmFlag>-XX:TieredStopAtLevel=1</jvmFlag>
               <jvmFlag>-Xms12m</jvmFlag>
-              <jvmFlag>-Xmn4m</jvmFlag>
+              <jvmFlag>-XX:NewSize=4m</jvmFlag>
+              <jvmFlag>-XX:NewRatio=3</jvmFlag>
+              <jvmFlag>-XX:SurvivorRatio=3</jvmFlag>
             </jvmFlags>
           </container>
         </configuration>

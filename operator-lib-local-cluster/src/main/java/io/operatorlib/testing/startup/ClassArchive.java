@@ -33,9 +33,11 @@ public final class ClassArchive {
     private static final List<String> SMALL_PROCESS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-Xms12m",
-            "-Xmn4m",
-            "-XX:MinHeapFreeRatio=10",
-            "-XX:MaxHeapFreeRatio=30",
+            "-XX:NewSize=4m",
+            "-XX:NewRatio=3",
+            "-XX:SurvivorRatio=3",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=40",
             "-XX:MaxRAMPercentage=50",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:-UsePerfData");

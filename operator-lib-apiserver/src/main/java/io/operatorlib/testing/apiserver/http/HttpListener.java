@@ -99,7 +99,10 @@ final class HttpListener implements AutoCloseable {
             SSLSocket socket = (SSLSocket) tls.getSocketFactory()
                     .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
             socket.setUseClientMode(false);
-            socket.setWantClientAuth(true);
+            var parameters = socket.getSSLParameters();
+            parameters.setWantClientAuth(true);
+            parameters.setUseCipherSuitesOrder(false); // a kube-apiserver lets the client choose ChaCha20, too
+            socket.setSSLParameters(parameters);
             new HttpConnection(socket, handler).run();
         } catch (IOException e) {
             LOG.debug("connection ended reason={}", e.toString());

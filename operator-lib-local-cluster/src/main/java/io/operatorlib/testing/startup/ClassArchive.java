@@ -74,11 +74,24 @@ public final class ClassArchive {
 
         List<String> training = List.of(java(), "-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=classes.lst");
         TrainingRun.run(folder, concat(training, program), manifests, webhookPort);
+        removeGeneratedSpecies(folder.resolve("classes.lst"));
         write(
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
         write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
         dump(folder);
+    }
+
+    /**
+     * These lines make the JVM generate classes for method handles, which have no class file. JDK 17 crashes with SIGSEGV
+     * when it loads one from the archive while an agent or the flight recorder inspects classes.
+     */
+    private static void removeGeneratedSpecies(Path list) throws IOException {
+        Files.write(
+                list,
+                Files.readAllLines(list).stream()
+                        .filter(line -> !line.startsWith("@lambda-form-invoker [SPECIES_RESOLVE]"))
+                        .toList());
     }
 
     private static int port(String text) {

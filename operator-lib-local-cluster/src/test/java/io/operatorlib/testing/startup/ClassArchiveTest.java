@@ -10,9 +10,13 @@ import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import java.io.File;
 import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,8 +49,31 @@ class ClassArchiveTest {
         }
     }
 
+    /** Sees each class that is loaded, like the agents of profilers and of OpenTelemetry, and loads those of the JDK. */
+    public static final class Agent {
+        private Agent() {}
+
+        public static void premain(String options, Instrumentation jvm) throws IOException {
+            jvm.addTransformer(new ClassFileTransformer() {});
+            for (String line : Files.readAllLines(Path.of("classes.lst"))) {
+                if (line.startsWith("java/")) {
+                    Class.forName(Object.class.getModule(), line.split(" ")[0].replace('/', '.'));
+                }
+            }
+        }
+    }
+
+    private Path agent() throws IOException {
+        var attributes = new Manifest();
+        attributes.getMainAttributes().putValue("Manifest-Version", "1.0");
+        attributes.getMainAttributes().putValue("Premain-Class", Agent.class.getName());
+        Path jar = app.resolveSibling("agent.jar");
+        new JarOutputStream(Files.newOutputStream(jar), attributes).close();
+        return jar;
+    }
+
     @Test
-    void theArchiveHasTheClassesOfAReconcileAndWorksInAnotherFolder() throws Exception {
+    void theArchiveHasTheClassesOfAReconcileAndWorksInAnotherFolderAndWithAnAgent() throws Exception {
         int number = 0;
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             Path jar = app.resolve("lib/" + number++ + ".jar");
@@ -63,7 +90,8 @@ class ClassArchiveTest {
 
         assertThat(app.resolve("classes.lst")).content().contains("$LoadedByReconcile");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process operator = new ProcessBuilder(java, "-Xshare:on", "-verbose:class", "@operator.args", "crds")
+        Process operator = new ProcessBuilder(
+                        java, "-Xshare:on", "-verbose:class", "-javaagent:" + agent(), "@operator.args", "crds")
                 .directory(Files.move(app, app.resolveSibling("moved")).toFile())
                 .redirectErrorStream(true)
                 .start();

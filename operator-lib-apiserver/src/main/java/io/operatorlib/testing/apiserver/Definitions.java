@@ -11,8 +11,6 @@ import java.util.Objects;
  *
  * <p><b>Flow.</b> Stored → names accepted and established (by a second write, of the status) → terminating (the server
  * deletes the objects) → deleted, together with the last object.
- *
- *
  */
 final class Definitions implements ChangeListener {
     private static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
@@ -77,6 +75,11 @@ final class Definitions implements ChangeListener {
         kinds.follow(name, definition);
         if (changed) {
             store.forget(name);
+        }
+        // a later write may have overtaken this one, whose schema would then be served for ever
+        Stored latest = store.get(Kinds.CRDS, name);
+        if (latest != null && !Json.object(latest.json(), "spec").equals(Json.object(definition, "spec"))) {
+            settle(latest);
         }
     }
 

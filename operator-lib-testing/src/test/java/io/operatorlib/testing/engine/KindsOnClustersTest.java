@@ -143,6 +143,8 @@ class KindsOnClustersTest {
 
             applyOlderCrd();
             await("the CRD is restored", () -> schema().has("colour"));
+            // a server stores a CRD before it uses its schema; until then the user's own patch would remove the field
+            await("its schema is used", () -> Json.object(shop(), "spec").has("colour"));
             client.mergePatch(SHOPS, CORNER, Json.parse("{\"spec\": {\"text\": \"closed\"}}"), "user");
             await(
                     "the child follows",

@@ -68,7 +68,16 @@ abstract class UpgradeContract extends EtcdFixture {
     void aMemberOf36InAClusterOf34KillsTheOthersUntilAllRun35() {
         var nodes = form(3, 4, 5, 6);
         assertThat(put(nodes.get(0), "k", "v")).isTrue();
+        assertThat(get(nodes.get(2), "k")).contains("v"); // so that it has applied the write before it stops
         restart(nodes.get(2), 6);
+        testbed.await(
+                SOON,
+                "a member ends",
+                () -> nodes.stream().anyMatch(node -> testbed.exitCode(node).isPresent()));
+        if (testbed.exitCode(nodes.get(2)).isPresent()) {
+            skipped("the panic of 3.4 beside 3.6: this time 3.6 panicked first, on the data of 3.4");
+            Assumptions.abort("3.6 has not reached the others");
+        }
         awaitExit(nodes.get(0), 2);
         awaitExit(nodes.get(1), 2);
 

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Limits.</b> Objects are in memory only. Garbage collection and Deployments need controllers, as with a real API
  * server.
- *
- *
- *
  */
 public final class ApiServer {
     private final Store store;
@@ -167,8 +164,6 @@ public final class ApiServer {
      *
      * @param verb the HTTP method in lower case
      * @return the error reply; empty if access is allowed
-     *
-     *
      */
     public Optional<ApiResponse> refusal(Caller caller, String verb, String path) {
         try {
@@ -188,7 +183,6 @@ public final class ApiServer {
      * Registers a handler for a subresource, for example {@code log} of {@code pods}.
      *
      * @param resource {@code plural.group}, or the bare plural in the core group
-     *
      */
     public void subresource(String resource, String name, Subresource handler) {
         subresources.put(resource + "/" + name, handler);
@@ -216,8 +210,6 @@ public final class ApiServer {
      * Authorizes a connection to a pod.
      *
      * @param request a request for a subresource that is a connection, for example {@code exec}
-     *
-     *
      */
     public Connection connect(Caller caller, ApiRequest request) {
         Call call = Call.of(request).orElseThrow();

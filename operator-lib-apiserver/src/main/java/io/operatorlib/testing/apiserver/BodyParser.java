@@ -24,8 +24,6 @@ final class BodyParser {
      * A parsed object.
      *
      * @param complaints warnings, for example about unknown fields
-     *
-     *
      */
     record Body(JsonObject object, List<String> complaints) {}
 
@@ -116,8 +114,6 @@ final class BodyParser {
      * Decodes an object by its kind's schema. Unknown fields are dropped, or rejected if validation is strict.
      *
      * @param duplicates warnings about duplicate fields
-     *
-     *
      */
     static Body decoded(ServedKind kind, JsonObject sent, List<String> duplicates, Options options) {
         JsonObject named = Json.with(Json.with(sent, "apiVersion", kind.apiVersion()), "kind", kind.kind());

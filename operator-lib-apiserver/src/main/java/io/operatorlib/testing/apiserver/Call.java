@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param subresource including any further path after a slash; empty for none
  * @param namespace empty for none
  * @param name empty for none
- *
- *
  */
 public record Call(
         String verb,

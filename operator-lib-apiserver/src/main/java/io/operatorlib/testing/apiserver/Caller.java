@@ -8,7 +8,6 @@ import java.util.stream.Stream;
  *
  * @param name the user's name, for example {@code system:serviceaccount:default:operator}
  * @param groups the user's groups
- *
  */
 public record Caller(String name, List<String> groups) {
 

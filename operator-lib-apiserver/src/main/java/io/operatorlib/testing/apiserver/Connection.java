@@ -9,8 +9,6 @@ public sealed interface Connection {
      * The connection is allowed.
      *
      * @param pod the stored object; must not be modified
-     *
-     *
      */
     record Allowed(JsonObject pod, PodConnections pods) implements Connection {}
 

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> If a precondition does not hold, nothing changes. The finalizers {@code orphan} and {@code
  * foregroundDeletion} tell a garbage collector how to treat dependents.
- *
- *
  */
 final class Deletion {
     private static final String ORPHAN = "orphan";
@@ -45,8 +43,6 @@ final class Deletion {
      *
      * @param grace the grace period in seconds; null for the object's default
      * @param propagation {@code Foreground}, {@code Background}, {@code Orphan}, or empty
-     *
-     *
      */
     record DeleteOptions(@Nullable Long grace, String propagation, String uid, String resourceVersion, boolean dryRun) {
 
@@ -267,9 +263,6 @@ final class Deletion {
      *
      * @param graceful whether the kind has grace periods; the object is then marked already
      * @param pending whether an earlier deletion ends at the same time or sooner
-     *
-     *
-     *
      */
     private record Grace(JsonObject object, long seconds, boolean graceful, boolean pending) {}
 

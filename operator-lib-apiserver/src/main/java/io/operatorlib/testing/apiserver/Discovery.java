@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
  * The discovery documents: groups, versions and resources, in the plain and in the aggregated form.
  *
  * @param kinds the kinds at all their versions
- *
  */
 record Discovery(List<ServedKind> kinds) {
 

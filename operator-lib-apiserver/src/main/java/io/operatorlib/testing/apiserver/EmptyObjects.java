@@ -6,7 +6,6 @@ import com.google.gson.JsonParser;
 /**
  * The fields that Go's types always write, even for an empty object. Filling them adds no field, so the creator owns
  * only their content.
- *
  */
 final class EmptyObjects {
     private EmptyObjects() {}

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param member whether the path itself is in the set
  * @param children the non-empty sets below the path
- *
- *
- *
  */
 record FieldSet(boolean member, Map<String, FieldSet> children) {
     static final FieldSet EMPTY = new FieldSet(false, Map.of());

@@ -34,9 +34,6 @@ final class FieldSets {
      *
      * @param changed paths that were added or have a new value
      * @param removed paths that were removed
-     *
-     *
-     *
      */
     record Difference(FieldSet changed, FieldSet removed) {
         static final Difference NONE = new Difference(FieldSet.EMPTY, FieldSet.EMPTY);

@@ -21,8 +21,6 @@ final class History {
      *
      * @param now its state after the change; for a deletion, its last state with the deletion's revision
      * @param before its state before; null for a creation
-     *
-     *
      */
     record Change(String key, Stored now, @Nullable Stored before, boolean deleted) {
         long revision() {

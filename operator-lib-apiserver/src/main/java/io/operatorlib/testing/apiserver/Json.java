@@ -28,8 +28,6 @@ final class Json {
      * A parsed document.
      *
      * @param duplicates one warning for each duplicate field; the last value counts
-     *
-     *
      */
     record Parsed(JsonElement value, List<String> duplicates) {}
 

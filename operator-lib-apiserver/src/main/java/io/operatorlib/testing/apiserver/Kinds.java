@@ -75,7 +75,6 @@ final class Kinds {
      * Registers a stored definition, or removes it if the argument is null.
      *
      * @param name the definition's name
-     *
      */
     synchronized void follow(String name, @Nullable JsonObject definition) {
         if (definition == null) {

@@ -15,8 +15,6 @@ package io.operatorlib.testing.apiserver;
  * @param status the HTTP status code of the reply
  * @param changed whether the store was changed
  * @param fieldManager the field manager that the request names; empty for none
- *
- *
  */
 public record LoggedRequest(
         long seq,

@@ -18,8 +18,6 @@ final class Managers {
      *
      * @param operation {@code Apply} or {@code Update}
      * @param apiVersion empty for managers that apply, which are the same at every version
-     *
-     *
      */
     record Manager(String name, String operation, String apiVersion, String subresource) {
         static Manager of(Ownership.Writer writer, String apiVersion) {
@@ -35,8 +33,6 @@ final class Managers {
      * The fields that a manager owns.
      *
      * @param time the time of its last change
-     *
-     *
      */
     record Owned(FieldSet fields, String apiVersion, String time) {}
 

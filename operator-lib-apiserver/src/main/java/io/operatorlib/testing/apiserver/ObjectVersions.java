@@ -17,8 +17,6 @@ import java.util.function.Supplier;
  *
  * <p><b>Guarantees.</b> From a webhook's answer, only labels and annotations of the metadata are taken, as on a real
  * server. An answer that renames or omits an object or has the wrong version is an error, and nothing is converted.
- *
- *
  */
 final class ObjectVersions {
     private static final List<String> OF_THE_WEBHOOK = List.of("labels", "annotations");
@@ -33,8 +31,6 @@ final class ObjectVersions {
      *
      * @param known the versions of the definition, each with its group; objects in other versions cannot be read
      * @param conversion its {@code spec.conversion}; empty for none
-     *
-     *
      */
     ObjectVersions(Set<String> known, JsonObject conversion, Supplier<Webhooks> webhooks) {
         this.known = known;

@@ -12,9 +12,6 @@ import java.util.List;
  * @param fieldManager the field manager
  * @param fieldValidation {@code Ignore}, {@code Warn} or {@code Strict}
  * @param force whether an apply takes fields from other managers
- *
- *
- *
  */
 record Options(boolean dryRun, String fieldManager, String fieldValidation, boolean force) {
 
@@ -24,8 +21,6 @@ record Options(boolean dryRun, String fieldManager, String fieldValidation, bool
      * Parses the options.
      *
      * @param type the type that error messages name, for example {@code CreateOptions}
-     *
-     *
      */
     static Options of(Call call, String type) {
         var causes = new ArrayList<Cause>();

@@ -19,8 +19,6 @@ import java.util.List;
  * changes. An apply owns all fields of its configuration, changed or not. Fields that it would change and others own
  * are conflicts, unless it is forced. Fields that it owned before, no longer applies and shares with no other manager
  * are removed from the object.
- *
- *
  */
 final class Ownership {
     static final String APPLY = "Apply";
@@ -38,7 +36,6 @@ final class Ownership {
      * The writer of a change.
      *
      * @param operation {@code Apply} or {@code Update}
-     *
      */
     record Writer(String manager, String operation, String subresource) {
         static Writer update(Options options, String subresource) {
@@ -54,8 +51,6 @@ final class Ownership {
      * The result of an apply.
      *
      * @param managers the new {@code managedFields}
-     *
-     *
      */
     record Applied(JsonObject object, JsonArray managers) {}
 
@@ -140,8 +135,6 @@ final class Ownership {
      *
      * @param live the live object; empty for a creation
      * @throws ApiError 409 if other managers own fields that would change and the apply is not forced
-     *
-     *
      */
     Applied apply(ServedKind kind, JsonObject live, JsonObject configuration, Writer writer, boolean force) {
         FieldSchema schema = kind.rules().fields();
@@ -172,7 +165,6 @@ final class Ownership {
 
     /**
      * The fields that kubectl applied client-side and nobody has changed since: kubectl may take them over.
-     *
      */
     private static FieldSet formerlyApplied(JsonObject live, Writer writer, FieldSchema schema) {
         String text = Json.string(Json.object(Meta.of(live), "annotations"), LAST_APPLIED);

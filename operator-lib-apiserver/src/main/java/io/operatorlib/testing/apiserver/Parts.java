@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * The parts of a value that can have separate owners, by the edge that leads to them.
  *
  * @param list whether the value is a list
- *
  */
 record Parts(boolean list, Map<String, Part> byEdge) {
 

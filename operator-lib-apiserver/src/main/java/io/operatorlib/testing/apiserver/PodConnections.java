@@ -13,10 +13,6 @@ public interface PodConnections {
      * @param pod the stored object; must not be modified
      * @param terminal whether it gets a terminal, so that all its output is on standard output
      * @throws IOException with a readable message, if the command cannot be started
-     *
-     *
-     *
-     *
      */
     Process exec(JsonObject pod, String container, List<String> command, boolean terminal) throws IOException;
 
@@ -24,7 +20,6 @@ public interface PodConnections {
      * Connects to a port of a running pod.
      *
      * @throws IOException with a readable message, if the port cannot be reached
-     *
      */
     Socket connect(JsonObject pod, int port) throws IOException;
 }

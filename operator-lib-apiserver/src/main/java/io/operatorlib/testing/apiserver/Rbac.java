@@ -20,8 +20,6 @@ final class Rbac {
      *
      * @param resource with its subresource after a slash; empty for a path
      * @param path a path that belongs to no resource; empty for a resource
-     *
-     *
      */
     record Attributes(String verb, String group, String resource, String namespace, String name, String path) {
         static Attributes of(Call call) {

@@ -23,8 +23,6 @@ final class Reads {
      * Finds the object that a path names.
      *
      * @throws ApiError 404 if it does not exist
-     *
-     *
      */
     Stored find(ServedKind kind, String namespace, String name) {
         Stored found = store.get(Versions.stored(kind), Versions.key(kind, namespace, name));

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
  * @param changed whether the store was changed
  * @param name the name of the object, if the path had none
  * @param warnings warnings in the reply's headers
- *
- *
- *
  */
 record Reply(int code, String text, boolean changed, String name, List<String> warnings) {
 

@@ -15,8 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <p>A permission is one verb on one resource of one rule. Permissions that the caller has through a group are not
  * counted. Thread-safe.
- *
- *
  */
 public final class RoleUse {
     private final Rbac rbac;

@@ -10,8 +10,6 @@ record Selector(Predicate<JsonObject> labels, Predicate<JsonObject> fields, bool
      * Parses the selectors of a list, watch or deletion.
      *
      * @throws ApiError 400 if a selector is malformed or a field is not supported
-     *
-     *
      */
     static Selector of(Call call, ServedKind kind) {
         String labels = call.query("labelSelector");

@@ -14,9 +14,6 @@ import java.util.Optional;
  * @param subresources for example {@code status}, {@code scale}
  * @param definition the CustomResourceDefinition; empty for a built-in kind
  * @param versions converts objects between versions
- *
- *
- *
  */
 public record ServedKind(
         String group,

@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  * server's lists: {@code namespace/name} by character.
  *
  * <p><b>Limits.</b> Objects are in memory only. A resource's history keeps its last {@link History#CAPACITY} changes.
- *
- *
- *
- *
  */
 final class Store {
     private final Scheduler scheduler;
@@ -84,9 +80,6 @@ final class Store {
      * @param expected the state to replace; null for a creation
      * @return the state with its new revision; null if the object is no longer in the expected state, and nothing was
      *     changed
-     *
-     *
-     *
      */
     @Nullable
     Stored put(String resource, String key, @Nullable Stored expected, JsonObject next) {
@@ -111,7 +104,6 @@ final class Store {
      *
      * @return its last state with the revision of the deletion; null if the object is no longer in the expected state,
      *     and nothing was changed
-     *
      */
     @Nullable
     Stored remove(String resource, String key, Stored expected) {
@@ -199,7 +191,6 @@ final class Store {
 
     /**
      * Restores a backup with its revision. Later changes are lost, and open watches end.
-     *
      */
     void restore(Backup backup) {
         var gates = new ArrayList<Scheduler.Gate>();

@@ -15,8 +15,6 @@ final class Stored {
      * Sets the revision of a state.
      *
      * @param unstamped the object without revision; must not be modified afterwards
-     *
-     *
      */
     Stored(JsonObject unstamped, long revision) {
         this.json = Meta.with(unstamped, "resourceVersion", Long.toString(revision));

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Strategic merge patches, which merge some lists by a key. The directives {@code $patch}, {@code $retainKeys}, {@code
  * $setElementOrder/…} and {@code $deleteFromPrimitiveList/…} are supported.
- *
  */
 final class StrategicPatch {
     private static final String DIRECTIVE = "$patch";

@@ -11,8 +11,6 @@ public interface Subresource {
      * Serves one authorized request. Called without a lock. The reply's body may be an endless stream.
      *
      * @param object the stored object that has the subresource; must not be modified
-     *
-     *
      */
     ApiResponse serve(Caller caller, ApiRequest request, JsonObject object);
 }

@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Issues and verifies tokens of service accounts. A token has the form of a JWT, so that clients can read its subject
  * and expiry. It is valid if this server issued it, and its service account, and the pod to which it may be bound,
  * still exist.
- *
  */
 final class Tokens {
     /** The audience of tokens for the API server itself, and their issuer. */
@@ -43,10 +42,6 @@ final class Tokens {
      * @param uid the UID of the service account
      * @param pod the pod to which the token is bound; empty for none
      * @param podUid the UID of that pod
-     *
-     *
-     *
-     *
      */
     private record Issued(
             String namespace,

@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 /**
  * Orders API versions by preference: stable before beta before alpha, higher numbers first; other names last,
  * alphabetically. See <i>Version priority</i> in Kubernetes' documentation of CustomResourceDefinition versioning.
- *
  */
 final class VersionOrder {
 

@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
  * history gets an {@code ERROR} event with code 410.
  *
  * <p><b>Limits.</b> For one reading thread. Only the initial objects are buffered.
- *
- *
- *
- *
  */
 final class WatchStream implements ApiWatch {
     /** The interval of a real server. */
@@ -54,9 +50,6 @@ final class WatchStream implements ApiWatch {
      *
      * @param from changes after this revision are reported
      * @param position its position in the history; -1 if it is no longer kept
-     *
-     *
-     *
      */
     record Scope(ServedKind kind, String prefix, Selector selector, long from, long position) {}
 

@@ -16,7 +16,6 @@ public interface Webhooks {
      *
      * @param clientConfig address and trusted certificates of the webhook, as in a CustomResourceDefinition
      * @throws IOException if there is no answer
-     *
      */
     String ask(JsonObject clientConfig, String review) throws IOException;
 }

@@ -146,7 +146,6 @@ final class Writes {
     /**
      * Replaces an object by the result of a function of its present state. The function runs again if another client
      * has changed the object meanwhile.
-     *
      */
     Reply change(
             Call call, ServedKind kind, Options options, Ownership.Writer writer, UnaryOperator<JsonObject> change) {

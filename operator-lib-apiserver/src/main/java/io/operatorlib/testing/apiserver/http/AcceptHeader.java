@@ -11,7 +11,6 @@ import java.util.TreeMap;
  * The reply formats that a client accepts, in its order of preference.
  *
  * @param ranges the media ranges of the {@code Accept} headers
- *
  */
 record AcceptHeader(List<Range> ranges) {
 

@@ -15,9 +15,6 @@ import java.util.List;
  * credentials get 401, except for health and version.
  *
  * <p>Closing it closes all connections; the API server behind it keeps its objects.
- *
- *
- *
  */
 public final class ApiServerHttps implements AutoCloseable {
     private final HttpsEndpoint endpoint;
@@ -34,8 +31,6 @@ public final class ApiServerHttps implements AutoCloseable {
      * @param address the address to listen on
      * @param port the port; 0 for any free one
      * @param furtherNames further names and addresses in the server's certificate
-     *
-     *
      */
     public record Listen(InetAddress address, int port, List<String> furtherNames) {
 

@@ -15,7 +15,6 @@ import javax.naming.ldap.Rdn;
 /**
  * Authenticates requests by a bearer token (a service account's, or one registered for a test) or by a client
  * certificate of the server's authority, whose common name is the user and whose organisations are the groups.
- *
  */
 final class Authentication {
     private final CertificateAuthority authority;
@@ -27,8 +26,6 @@ final class Authentication {
      * Creates the authentication.
      *
      * @param accounts finds the service account of a token
-     *
-     *
      */
     Authentication(CertificateAuthority authority, Function<String, Optional<Caller>> accounts, Scheduler scheduler) {
         this.authority = authority;

@@ -15,7 +15,6 @@ import java.util.Set;
 /**
  * The certificate authority of one API server. It signs the server's certificate and those of clients. Its key never
  * leaves the process.
- *
  */
 public final class CertificateAuthority {
 

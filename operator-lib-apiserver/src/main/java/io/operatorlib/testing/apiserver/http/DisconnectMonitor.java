@@ -6,7 +6,6 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes the source of an endless reply when its client has disconnected.
- *
  */
 final class DisconnectMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DisconnectMonitor.class);

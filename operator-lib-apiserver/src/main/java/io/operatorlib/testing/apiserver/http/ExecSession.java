@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * ended, the exit code is sent and the connection closed. If the client disconnects, the command is killed.
  *
  * <p><b>Limits:</b> the terminal does not follow the size of the client's.
- *
- *
- *
  */
 final class ExecSession {
     /** The supported subprotocols; v5 can close standard input. */

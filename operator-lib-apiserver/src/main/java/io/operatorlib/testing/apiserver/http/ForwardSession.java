@@ -19,9 +19,6 @@ import org.slf4j.LoggerFactory;
  * connection reads the pod's replies.
  *
  * <p><b>Limits:</b> a pod that does not read blocks the client's other connections through this WebSocket.
- *
- *
- *
  */
 final class ForwardSession {
     static final String PROTOCOL = "SPDY/3.1+portforward.k8s.io";

@@ -34,8 +34,6 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Limits:</b> {@value #MAX_HEAD_BYTES} bytes of request line and headers, {@value #MAX_BODY_BYTES} bytes of
  * body, {@value #IDLE_MILLIS} ms without a request. No HTTP/2, no compression.
- *
- *
  */
 final class HttpConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);

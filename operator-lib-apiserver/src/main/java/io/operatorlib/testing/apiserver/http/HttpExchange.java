@@ -23,8 +23,6 @@ public interface HttpExchange {
      * Starts a reply of unknown length that ends when the stream is closed. Each flush sends the data at once.
      *
      * @throws IOException if the client has disconnected
-     *
-     *
      */
     OutputStream stream(int status, String contentType) throws IOException;
 
@@ -33,7 +31,6 @@ public interface HttpExchange {
      * after the exchange.
      *
      * @throws IOException if the client has gone
-     *
      */
     Wire upgrade() throws IOException;
 

@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
  * of a quiet resource would keep its thread for an hour; and it cannot upgrade connections.
  *
  * <p><b>Limits:</b> {@value #MAX_CONNECTIONS} connections, and the limits of {@link HttpConnection}.
- *
- *
- *
  */
 final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
@@ -53,7 +50,6 @@ final class HttpListener implements AutoCloseable {
      * Starts to listen.
      *
      * @param port the port, or 0 for any free one
-     *
      */
     static HttpListener start(InetAddress address, int port, SSLContext tls, Consumer<HttpExchange> handler) {
         ServerSocket server;

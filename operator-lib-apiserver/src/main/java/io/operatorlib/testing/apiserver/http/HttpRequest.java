@@ -20,7 +20,6 @@ import java.util.TreeMap;
  * @param repeated every value of each query parameter
  * @param headers the headers, names in lower case, several equal names joined by commas
  * @param body the whole body
- *
  */
 public record HttpRequest(
         String method,

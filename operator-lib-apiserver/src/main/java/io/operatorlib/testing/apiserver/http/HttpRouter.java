@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Routes the requests of the HTTPS server: authenticates the user, serves documents about the server, and passes
  * requests for resources on to the API server.
- *
  */
 final class HttpRouter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRouter.class);

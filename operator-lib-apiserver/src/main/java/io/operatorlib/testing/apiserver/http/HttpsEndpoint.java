@@ -10,8 +10,6 @@ import java.util.function.Consumer;
  * kubeconfigs.
  *
  * <p>Closing it closes all connections.
- *
- *
  */
 public final class HttpsEndpoint implements AutoCloseable {
     /** The path of the token in every pod. */
@@ -32,8 +30,6 @@ public final class HttpsEndpoint implements AutoCloseable {
      *
      * @param handler handles requests, each in the thread of its connection; if it returns without a reply, the
      *     connection is closed
-     *
-     *
      */
     public static HttpsEndpoint start(
             CertificateAuthority authority, ApiServerHttps.Listen listen, Consumer<HttpExchange> handler) {

@@ -12,7 +12,6 @@ import java.util.function.Function;
 /**
  * User impersonation ({@code kubectl --as}): requires the verb {@code impersonate} on the user or service account and
  * on each group.
- *
  */
 final class Impersonation {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
@@ -27,8 +26,6 @@ final class Impersonation {
      * The effective user of a request.
      *
      * @param refusal the error, if the impersonation is not allowed
-     *
-     *
      */
     record Result(Caller caller, Optional<JsonObject> refusal) {}
 

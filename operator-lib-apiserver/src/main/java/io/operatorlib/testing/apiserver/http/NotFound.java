@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 /**
  * The reply for an unknown path: a line of text instead of a {@code Status}, as on a real API server. Clients add what
  * they were looking for.
- *
  */
 final class NotFound {
     private NotFound() {}

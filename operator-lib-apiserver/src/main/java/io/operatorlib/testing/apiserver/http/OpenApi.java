@@ -98,8 +98,6 @@ final class OpenApi {
      * The reply.
      *
      * @param refusal the error, if there is no document
-     *
-     *
      */
     record Answer(String document, Optional<JsonObject> refusal) {}
 

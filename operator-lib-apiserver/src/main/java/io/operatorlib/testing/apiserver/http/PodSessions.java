@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * Serves {@code exec} and {@code portforward} over WebSockets, which kubectl uses since 1.31.
  *
  * <p><b>Limits:</b> no {@code attach} and no {@code proxy}; SPDY only inside a WebSocket.
- *
- *
  */
 final class PodSessions {
     private static final Pattern PATH = Pattern.compile(

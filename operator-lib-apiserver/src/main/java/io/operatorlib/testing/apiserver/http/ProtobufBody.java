@@ -28,8 +28,6 @@ import java.util.Map;
  *
  * <p><b>Limits:</b> it supports the kinds in {@link WireFields}. A message with an unknown field is rejected, since
  * dropping the field silently would lose data.
- *
- *
  */
 final class ProtobufBody {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
@@ -52,8 +50,6 @@ final class ProtobufBody {
      * Decodes a body.
      *
      * @throws UnreadableException if it is malformed, or has an unknown kind or field
-     *
-     *
      */
     JsonObject json(byte[] body) {
         if (body.length < MAGIC.length || !Arrays.equals(MAGIC, Arrays.copyOf(body, MAGIC.length))) {

@@ -23,8 +23,6 @@ import java.util.zip.Inflater;
  * control. Written from the protocol's draft 3.1.
  *
  * <p><b>Limits:</b> {@value #MAX_FRAME_BYTES} bytes per frame. One thread reads; several may write.
- *
- *
  */
 final class SpdyFrames {
     /** Clients send 32 KiB at a time. */
@@ -52,7 +50,6 @@ final class SpdyFrames {
          * Data.
          *
          * @param last whether the client has closed its side of the stream
-         *
          */
         record Data(int stream, ByteBuffer bytes, boolean last) implements Frame {}
 

@@ -39,7 +39,6 @@ final class Tls {
     /**
      * Accepts any client certificate in the handshake, so that a client with a bad one gets a readable 401 instead of a
      * broken connection. {@link Authentication} verifies the certificate.
-     *
      */
     private static final class DeferredTrust extends X509ExtendedTrustManager {
         private final X509Certificate asked;

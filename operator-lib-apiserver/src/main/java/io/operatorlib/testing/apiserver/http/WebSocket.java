@@ -17,8 +17,6 @@ import java.util.Optional;
  *
  * <p><b>Limits:</b> {@value #MAX_MESSAGE_BYTES} bytes per message; no extensions. One thread may receive while others
  * send.
- *
- *
  */
 final class WebSocket {
     /** Kubernetes clients send 32 KiB at a time. */
@@ -70,8 +68,6 @@ final class WebSocket {
      *
      * @return the message; empty if the client has closed the WebSocket
      * @throws IOException if the connection broke or the client violates the protocol
-     *
-     *
      */
     Optional<byte[]> receive() throws IOException {
         var message = new ByteArrayOutputStream();

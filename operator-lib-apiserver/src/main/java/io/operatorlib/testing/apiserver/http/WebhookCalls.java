@@ -23,9 +23,6 @@ import java.util.List;
  *
  * <p><b>Limits.</b> There is no load balancing: the first endpoint of a Service is called, and the next one only if
  * that fails.
- *
- *
- *
  */
 final class WebhookCalls implements Webhooks {
     /** The default of a real API server. */
@@ -38,8 +35,6 @@ final class WebhookCalls implements Webhooks {
      * Creates the client.
      *
      * @param api reads the endpoints of Services
-     *
-     *
      */
     WebhookCalls(KubeApi api) {
         this.api = api;

@@ -23,9 +23,6 @@ final class WireFields {
      *
      * @param name the name in JSON; empty if the fields of the message belong to the enclosing object
      * @param zeroes whether a zero differs from an absent value
-     *
-     *
-     *
      */
     record Field(String name, Content type, boolean zeroes) {}
 

@@ -41,8 +41,6 @@ final class Yaml {
      * Parses one document.
      *
      * @throws IllegalArgumentException if it is malformed or has duplicate keys
-     *
-     *
      */
     static JsonElement json(String text) {
         LoaderOptions options = new LoaderOptions();

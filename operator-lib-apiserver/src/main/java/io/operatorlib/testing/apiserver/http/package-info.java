@@ -1,7 +1,6 @@
 /**
  * HTTPS access to the in-memory API server for {@code kubectl}, client-java and any other Kubernetes client: TLS,
  * certificates, tokens, discovery, OpenAPI and kubeconfigs.
- *
  */
 @NullMarked
 package io.operatorlib.testing.apiserver.http;

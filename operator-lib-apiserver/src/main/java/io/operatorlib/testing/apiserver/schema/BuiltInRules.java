@@ -64,7 +64,6 @@ final class BuiltInRules implements KindRules {
      * Finds the rules of a kind.
      *
      * @throws IllegalArgumentException if client-java has no model class for it
-     *
      */
     static BuiltInRules of(String group, String version, String kind, ModelSchemas models) {
         Class<?> model = ModelSchemas.model(group, version, kind)

@@ -13,10 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param reason the machine-readable reason, for example {@code FieldValueInvalid}
  * @param message the readable message, for example {@code Invalid value: 8: must be less than or equal to 7}
  * @param field the field, for example {@code spec.size}; {@code <nil>} for the whole object
- *
- *
- *
- *
  */
 public record Cause(String reason, String message, String field) {
 

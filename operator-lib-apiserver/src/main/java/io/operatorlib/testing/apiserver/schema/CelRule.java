@@ -24,8 +24,6 @@ import java.util.Optional;
  *
  * <p>A real server estimates the cost of a rule and rejects expensive ones. This server only limits the size of an
  * expression and the steps of a loop, so a rule that is accepted here may be rejected there.
- *
- *
  */
 final class CelRule {
     /** The limit for a loop: no object can contain a longer list. */

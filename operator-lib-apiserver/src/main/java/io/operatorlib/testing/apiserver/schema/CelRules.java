@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The compiled CEL rules of a schema node and its children. Rules that use {@code oldSelf} apply only where the old
  * value is known: in fields, values of maps, and elements of list maps.
- *
  */
 final class CelRules {
     private final Schema schema;
@@ -49,8 +48,6 @@ final class CelRules {
          * Reports a rule.
          *
          * @param at the rule's position in the schema
-         *
-         *
          */
         void add(Path at, CelRule.UncompilableException why, Rule rule);
     }
@@ -65,8 +62,6 @@ final class CelRules {
      *
      * @param path the schema's position in its definition
      * @return the rules, or null if there are none
-     *
-     *
      */
     static @Nullable CelRules of(Schema schema, Path path, boolean resource, Complaints complaints) {
         List<CelRule> rules = compiled(schema, path, resource, complaints);
@@ -160,7 +155,6 @@ final class CelRules {
      * Validates one value.
      *
      * @param unchanged whether the value is known to be unchanged: then only rules that use {@code oldSelf} apply
-     *
      */
     private void validate(
             JsonElement value, @Nullable JsonElement old, Path path, boolean unchanged, List<Cause> causes) {

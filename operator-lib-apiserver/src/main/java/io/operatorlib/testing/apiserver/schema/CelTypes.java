@@ -23,8 +23,6 @@ final class CelTypes {
      *
      * @param name the type's name; names of nested types contain a slash, so that rules cannot refer to them
      * @return the type, or null if rules cannot access the values
-     *
-     *
      */
     @Nullable
     CelType of(Schema schema, String name, boolean resource) {

@@ -11,9 +11,6 @@ public sealed interface Decoded {
      * @param object the object without unknown fields
      * @param complaints a message for each unknown field, for example {@code unknown field "spec.foo"}; depending on
      *     {@code fieldValidation} they are warnings or errors
-     *
-     *
-     *
      */
     record Read(JsonObject object, List<String> complaints) implements Decoded {}
 
@@ -21,8 +18,6 @@ public sealed interface Decoded {
      * A value has the wrong type. The request is bad (400).
      *
      * @param message the error message
-     *
-     *
      */
     record Refused(String message) implements Decoded {}
 }

@@ -7,7 +7,6 @@ import java.util.List;
  * Defaults and validation for the objects of one kind at one version. No method changes its arguments. The server calls
  * {@link #decode}, then {@link #defaulted}, sets metadata and status, and then calls {@link #create}, {@link #update}
  * or {@link #updateStatus}.
- *
  */
 public interface KindRules {
     /** Decodes an object that a client sent or a patch produced. Unknown fields are removed and reported. */
@@ -24,7 +23,6 @@ public interface KindRules {
     /**
      * Sets the initial state of a new object, for example a pod's phase. If the kind has a status subresource, the
      * client's status is removed.
-     *
      */
     JsonObject begun(JsonObject object);
 

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Kubernetes' rules. Those of built-in kinds come from client-java's model classes and tables, those of custom kinds
  * from their definitions. Derived rules are cached, so several servers should share one instance.
- *
  */
 public final class KubernetesRules implements RuleBook {
     /** Enough for all definitions of a large test; the rules of a schema take about a megabyte. */
@@ -17,7 +16,6 @@ public final class KubernetesRules implements RuleBook {
     /**
      * Shared by all servers of a process: compiling the rules of a definition takes a tenth of a second, which would
      * slow down simulations of a thousand servers.
-     *
      */
     private static final KubernetesRules SHARED = new KubernetesRules();
 

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
  *
  * @param names the syntax of the kind's names
  * @param namespaced whether the kind is namespaced
- *
- *
- *
  */
 record MetadataRules(Names.Form names, boolean namespaced) {
     /** The maximum size of all annotations together. */

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Decodes an object of a built-in type like a server that decodes it into a Go struct and encodes it again: unknown
  * fields, nulls, and empty lists and maps are removed, quantities get their canonical form, and the first value of a
  * wrong type is an error.
- *
  */
 final class ModelDecoder {
     private static final String TIME = "2006-01-02T15:04:05Z07:00";
@@ -40,8 +39,6 @@ final class ModelDecoder {
      * Decodes an object. The messages of the result are the paths of unknown fields.
      *
      * @param context the start of an error message
-     *
-     *
      */
     static Decoded decode(Schema schema, JsonObject sent, String context) {
         var decoder = new ModelDecoder();
@@ -58,10 +55,6 @@ final class ModelDecoder {
      * @param where its path without list indices, for messages
      * @param owner the type that has the field
      * @return the value, or null if nothing is left of it
-     *
-     *
-     *
-     *
      */
     private @Nullable JsonElement value(Schema schema, JsonElement value, Path path, String where, Schema owner) {
         if (value.isJsonNull()) {
@@ -114,7 +107,6 @@ final class ModelDecoder {
     /**
      * The server drops empty lists, maps and texts if they mean the same as none. Free-form JSON, such as the {@code
      * default} of a schema, is kept unchanged.
-     *
      */
     private static boolean isGone(Schema field, String name, JsonElement value) {
         if (field.extensions().preserveUnknown()) {

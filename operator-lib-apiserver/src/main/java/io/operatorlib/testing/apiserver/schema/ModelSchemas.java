@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 
 /**
  * The schemas of built-in types, derived lazily from client-java's model classes and cached.
- *
  */
 final class ModelSchemas {
     private static final String MODELS = "io.kubernetes.client.openapi.models.";

@@ -9,7 +9,6 @@ import java.util.Locale;
  * Validates names. Each method returns the server's error messages; none if the name is valid.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/names/">Object Names and IDs</a>
- *
  */
 final class Names {
     /** RFC 1123 allows a label of a host name this many characters. */

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The schemas of kinds in OpenAPI documents, for {@code kubectl explain} and for clients that compute patches. Built-in
  * types have no descriptions, as client-java's classes have none at run time.
- *
  */
 public final class OpenApiSchemas {
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";

@@ -12,7 +12,6 @@ public interface RuleBook {
      *
      * @param definition a valid CustomResourceDefinition
      * @param version the name of one of its versions
-     *
      */
     KindRules custom(JsonObject definition, String version);
 }

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * The paths of a custom kind's scale subresource; they start with a dot.
  *
  * @param selector the path of the label selector; empty for none
- *
- *
  */
 record ScalePaths(String spec, String status, String selector) {
     static Optional<ScalePaths> of(JsonObject scale) {

@@ -23,15 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param limits value validation
  * @param logic schemas in {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not}
  * @param extensions the {@code x-kubernetes-} extensions
- *
- *
- *
- *
- *
- *
- *
- *
- *
  */
 record Schema(
         String type,
@@ -56,11 +47,6 @@ record Schema(
      * @param additional the schema of a map's values
      * @param anyAdditional whether an object may have any other fields
      * @param items the schema of a list's elements
-     *
-     *
-     *
-     *
-     *
      */
     record Children(
             Supplier<Map<String, Schema>> lazyProperties,
@@ -116,9 +102,6 @@ record Schema(
      * @param rules the CEL rules
      * @param patchMergeKey the key of a list in a strategic merge patch; may be empty
      * @param model the name of a built-in type; empty for others
-     *
-     *
-     *
      */
     record Extensions(
             boolean preserveUnknown,

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates a value against its schema with the messages of a real server. Errors in unchanged parts of the old value
  * are ignored (validation ratcheting).
- *
  */
 final class SchemaValidator {
     private final String base;
@@ -29,8 +28,6 @@ final class SchemaValidator {
      *
      * @param base the value's path in its object; messages contain paths below it, causes the full path
      * @param old the old value; null for none
-     *
-     *
      */
     static List<Cause> validate(Schema schema, JsonElement value, String base, @Nullable JsonElement old) {
         return new SchemaValidator(base)

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @see <a
  *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">Specifying
  *     a structural schema</a>
- *
  */
 final class StructuralRules {
     private static final List<String> TYPES = List.of("array", "boolean", "integer", "number", "object", "string");

@@ -143,7 +143,6 @@ final class WorkloadRules {
 
     /**
      * The template with a volume for each claim template, and without the names that the controller sets.
-     *
      */
     private static JsonObject ofStatefulSet(JsonObject spec, JsonObject template) {
         var volumes = new JsonArray();

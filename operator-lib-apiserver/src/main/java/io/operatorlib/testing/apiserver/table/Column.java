@@ -13,10 +13,6 @@ import java.util.function.Function;
  * @param format {@code name} for the column that names the object
  * @param priority 0 if the column is always shown, higher if only with {@code -o wide}
  * @param cell computes the value from an object
- *
- *
- *
- *
  */
 record Column(
         String name, String type, String format, String description, int priority, Function<View, JsonElement> cell) {

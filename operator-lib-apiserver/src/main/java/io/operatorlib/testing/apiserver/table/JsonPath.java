@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /**
  * The subset of JSONPath that printer columns use: {@code .spec.size}, {@code ['a.b']}, {@code .items[0]}, {@code
  * .items[-1]}, {@code .items[*].name}, {@code .status.conditions[?(@.type=="Ready")].status}.
- *
  */
 final class JsonPath {
 
@@ -32,8 +31,6 @@ final class JsonPath {
      * Parses a path.
      *
      * @throws IllegalArgumentException if the path is malformed or not supported
-     *
-     *
      */
     static JsonPath of(String text) {
         return new JsonPath(new Reader(text).path());

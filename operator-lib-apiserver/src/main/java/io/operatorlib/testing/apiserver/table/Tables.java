@@ -13,9 +13,6 @@ import java.util.List;
  * @param columns the columns of the kind
  * @param includeObject the part of the object in each row: {@code Metadata}, {@code Object} or {@code None}
  * @param now the current time, for ages
- *
- *
- *
  */
 public record Tables(List<Column> columns, String includeObject, Instant now) {
 

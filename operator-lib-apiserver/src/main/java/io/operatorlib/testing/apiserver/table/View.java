@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  *
  * @param json the value
  * @param now the current time, for ages
- *
- *
- *
  */
 record View(JsonElement json, Instant now) {
 

@@ -145,10 +145,16 @@
             <jvmFlags>
               <jvmFlag>-XX:+UseSerialGC</jvmFlag>
               <jvmFlag>-XX:TieredStopAtLevel=1</jvmFlag>
+              <jvmFlag>-XX:CICompilerCount=1</jvmFlag>
               <jvmFlag>-Xms12m</jvmFlag>
               <jvmFlag>-XX:NewSize=4m</jvmFlag>
               <jvmFlag>-XX:NewRatio=3</jvmFlag>
               <jvmFlag>-XX:SurvivorRatio=3</jvmFlag>
+              <jvmFlag>-XX:MinHeapFreeRatio=20</jvmFlag>
+              <jvmFlag>-XX:MaxHeapFreeRatio=40</jvmFlag>
+              <jvmFlag>-XX:MaxRAMPercentage=50</jvmFlag>
+              <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
+              <jvmFlag>-XX:-UsePerfData</jvmFlag>
             </jvmFlags>
           </container>
         </configuration>

@@ -32,6 +32,7 @@ public final class ClassArchive {
     /** docs/operations/startup-and-memory.md gives the reason for each. */
     private static final List<String> SMALL_PROCESS = List.of(
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
             "-Xms12m",
             "-XX:NewSize=4m",
             "-XX:NewRatio=3",

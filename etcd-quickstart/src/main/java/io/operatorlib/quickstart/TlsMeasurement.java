@@ -61,6 +61,8 @@ final class TlsMeasurement {
     private record Result(Duration time, long acknowledged, long lost, LoadWriter.Gap gap) {}
 
     void run(int rounds) throws Exception {
+        // otherwise the first run alone would include the time in which this JVM loads and compiles the writer's TLS
+        byHand(etcds.values().iterator().next(), "warm-up", Map.of());
         for (var etcd : etcds.entrySet()) {
             var operator = new ArrayList<Map<Change, Result>>();
             var byHand = new ArrayList<Map<Change, Result>>();
@@ -69,24 +71,39 @@ final class TlsMeasurement {
                 operator.add(new Run(new SecuredByOperator(admin, name, etcd.getKey()), name).all(Map.of()));
                 admin.delete(name);
                 Measurements.until("nothing of " + name, () -> admin.remainingObjects(name) == 0);
-                try (var three = ManualCluster.create(etcd.getValue(), folder);
-                        var client = new JetcdEtcd()) {
-                    byHand.add(new Run(new SecuredByHand(three, client, folder), "by-hand").all(operator.get(round)));
-                }
+                byHand.add(byHand(etcd.getValue(), "by-hand", operator.get(round)));
             }
             for (var change : Change.values()) {
-                System.out.println(etcd.getKey() + " " + change + ": operator " + row(operator, change) + "; by hand "
-                        + row(byHand, change));
+                print(etcd.getKey() + " " + change, operator, byHand, List.of(change));
             }
+            print(etcd.getKey() + " all steps", operator, byHand, List.of(Change.values()));
         }
     }
 
-    private static String row(List<Map<Change, Result>> runs, Change change) {
-        var results = runs.stream()
-                .map(run -> Objects.requireNonNull(run.get(change)))
+    private Map<Change, Result> byHand(Path etcd, String name, Map<Change, Result> other) throws Exception {
+        try (var three = ManualCluster.create(etcd, folder);
+                var client = new JetcdEtcd()) {
+            return new Run(new SecuredByHand(three, client, folder), name).all(other);
+        }
+    }
+
+    private static void print(
+            String title, List<Map<Change, Result>> operator, List<Map<Change, Result>> byHand, List<Change> changes) {
+        System.out.println(title + ": operator " + row(operator, changes) + "; by hand " + row(byHand, changes));
+    }
+
+    private static String row(List<Map<Change, Result>> runs, List<Change> changes) {
+        List<List<Result>> rounds = runs.stream()
+                .map(run -> changes.stream()
+                        .map(change -> Objects.requireNonNull(run.get(change)))
+                        .toList())
                 .toList();
-        var gaps = results.stream()
-                .map(result -> result.gap().length().toMillis())
+        var results = rounds.stream().flatMap(List::stream).toList();
+        var gaps = rounds.stream()
+                .map(round -> round.stream()
+                        .mapToLong(result -> result.gap().length().toMillis())
+                        .max()
+                        .orElseThrow())
                 .sorted()
                 .toList();
         return results.stream().mapToLong(Result::lost).sum() + " of "

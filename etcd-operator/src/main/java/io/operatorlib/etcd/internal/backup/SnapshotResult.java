@@ -31,6 +31,8 @@ sealed interface SnapshotResult {
     /** A condition shows only the end of a long log. */
     int LONGEST_MESSAGE = 1_000;
 
+    Gson GSON = new Gson();
+
     /** The fields of both results; a name that a later release adds is ignored. */
     record Line(
             @Nullable String key,
@@ -67,7 +69,7 @@ sealed interface SnapshotResult {
         }
         Line line;
         try {
-            line = new Gson().fromJson(text, Line.class);
+            line = GSON.fromJson(text, Line.class);
         } catch (JsonParseException e) {
             return Optional.empty();
         }

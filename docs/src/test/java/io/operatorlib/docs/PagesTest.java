@@ -124,6 +124,9 @@ class PagesTest {
         assertThat(ROOT.resolve("operator-lib/src/main/javadoc/overview.html"))
                 .content()
                 .contains(block.group(1));
+        assertThat(ROOT.resolve("consumer/plain/src/main/java/com/example/greeting/GreetingOperator.java"))
+                .content()
+                .contains(block.group(1));
     }
 
     private static List<Path> files(String ending) throws IOException {

@@ -196,7 +196,7 @@ class SimSchedulerTest {
     }
 
     @Test
-    void aCrashUnwindsEveryThreadAndLetsNothingThroughTheDoorsAfterwards() {
+    void aCrashUnwindsEveryThreadAndAllowsNoFurtherEffects() {
         try (var sim = Sim.seeded(7)) {
             var server = new CountingServer();
             var unwound = new ArrayList<String>();

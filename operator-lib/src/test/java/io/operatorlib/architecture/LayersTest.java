@@ -101,13 +101,13 @@ class LayersTest {
     }
 
     @Test
-    void theDoorsKnowNobody() {
+    void theServiceInterfacesDependOnNoOtherPackageOfTheLibrary() {
         noClasses()
                 .that()
                 .resideInAPackage("io.operatorlib.spi..")
                 .should()
                 .dependOnClassesThat(describe(
-                        "are ours and no doors",
+                        "are in another package of the library",
                         type -> type.getPackageName().startsWith("io.operatorlib")
                                 && !type.getPackageName().equals("io.operatorlib.spi")))
                 .check(CLASSES);

@@ -120,7 +120,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void whoeverWasFasterIsComparedWithAgain() throws Exception {
+    void aCrdThatAnotherReplicaWroteFirstIsComparedAgain() throws Exception {
         api.reply(404, NOT_THERE)
                 .reply(
                         422,

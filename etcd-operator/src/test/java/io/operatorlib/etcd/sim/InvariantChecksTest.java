@@ -144,7 +144,7 @@ class InvariantChecksTest {
     // ---- writes to Kubernetes ----
 
     @Test
-    void i10_aPodThatItDeletesThoughNobodyWishedIt() {
+    void i10_aPodThatItDeletesWithoutAReason() {
         assertThat(violationOf(cluster -> cluster.createOnVolumes(1), TestCluster.PODS))
                 .contains("I10: the pod of");
     }
@@ -199,7 +199,7 @@ class InvariantChecksTest {
     }
 
     @Test
-    void i14_aClusterThatIsBegunFromALatchThatIsNotArmed() {
+    void i14_aClusterThatIsBegunFromARecordThatIsNotArmed() {
         try (var sim = Sim.seeded(1)) {
             var cluster = new TestCluster(sim, role);
             cluster.create(1);

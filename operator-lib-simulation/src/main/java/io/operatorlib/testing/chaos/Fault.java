@@ -64,6 +64,11 @@ public record Fault<W>(
         Runnable on(Sim sim, W world, RandomGenerator choice);
     }
 
+    /** Injects the fault, and returns the code that ends it. */
+    Runnable inject(Sim sim, W world, RandomGenerator choice) {
+        return harm.on(sim, world, choice);
+    }
+
     /**
      * A momentary fault.
      *

@@ -201,7 +201,7 @@ final class ScenarioRun<W> implements AutoCloseable {
             edited.add(step.name());
         }
         try {
-            return fault(step).harm().on(sim, world, step.choices());
+            return fault(step).inject(sim, world, step.choices());
         } catch (SimulationFailure e) {
             if (active.isEmpty() || !e.invariant().equals(Invariants.CONVERGES)) {
                 throw e;

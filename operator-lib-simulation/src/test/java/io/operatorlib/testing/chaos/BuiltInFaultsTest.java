@@ -58,7 +58,7 @@ class BuiltInFaultsTest {
             assertThat(replies).isNotEmpty().containsOnly("201");
             replies.clear();
             int before = maps();
-            var end = fault.harm().on(sim, cluster, new SplittableRandom(choice));
+            var end = fault.inject(sim, cluster, new SplittableRandom(choice));
             sim.pass(LASTS);
             carriedOut = maps() - before;
             assertions.run();

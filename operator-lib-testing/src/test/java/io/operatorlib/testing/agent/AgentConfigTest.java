@@ -37,9 +37,13 @@ class AgentConfigTest {
     @BeforeEach
     void begin() {
         agent = sim.process("agent", () -> cluster.server().as(Caller.ADMIN), ports -> {
-            var door = ports.environment();
+            var environment = ports.environment();
             followed = AgentConfig.follow(
-                    door, new ResourceKey("default", "told"), Told.class, Told::revision, changes::incrementAndGet);
+                    environment,
+                    new ResourceKey("default", "told"),
+                    Told.class,
+                    Told::revision,
+                    changes::incrementAndGet);
         });
         sim.eventually(SOON, "it reads", () -> followed != null);
     }

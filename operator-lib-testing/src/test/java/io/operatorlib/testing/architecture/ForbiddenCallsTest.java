@@ -31,17 +31,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Time, threads, randomness and I/O stay behind the doors, in the library and in what simulates it: else nothing could
- * be simulated.
+ * The library and its simulation use time, threads, randomness and I/O only through their interfaces. Otherwise they
+ * could not be simulated.
  */
 class ForbiddenCallsTest {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.operatorlib");
 
-    /** Those who stand behind a door, or are one: the simulation's threads, sockets, processes, programs. */
-    private static final DescribedPredicate<JavaClass> BEHIND_A_DOOR = DescribedPredicate.describe(
-            "stand behind a door",
+    /** The implementations of these interfaces: the simulation's threads, sockets, processes, programs. */
+    private static final DescribedPredicate<JavaClass> ADAPTERS = DescribedPredicate.describe(
+            "implement time, threads or I/O",
             type -> Stream.of(
                                     "io.operatorlib.internal.http",
                                     "io.operatorlib.internal.kube.config",
@@ -63,9 +63,9 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.testing.story.Teller")
                             .contains(outermost(type)));
 
-    /** Those who speak to a person at a terminal, and may end their process. */
-    private static final DescribedPredicate<JavaClass> AT_A_TERMINAL = DescribedPredicate.describe(
-            "speak to a person",
+    /** Programs, which may print to the terminal and end their process. */
+    private static final DescribedPredicate<JavaClass> PROGRAMS = DescribedPredicate.describe(
+            "are programs",
             type -> List.of(
                             "io.operatorlib.internal.OperatorProcess",
                             "io.operatorlib.testing.SkippedTests",
@@ -92,8 +92,8 @@ class ForbiddenCallsTest {
                         "threads come from Scheduler"),
                 never(call(assignableTo(Collection.class), "parallelStream"), "threads come from Scheduler"),
                 never(call(assignableTo(BaseStream.class), "parallel"), "threads come from Scheduler"),
-                never(call(equivalentTo(LockSupport.class), "park.*"), "waiting is the Scheduler's"),
-                never(call(equivalentTo(Object.class), "wait"), "waiting is the Scheduler's"),
+                never(call(equivalentTo(LockSupport.class), "park.*"), "only Scheduler waits"),
+                never(call(equivalentTo(Object.class), "wait"), "only Scheduler waits"),
                 never(call(equivalentTo(Instant.class), "now"), "time comes from Scheduler"),
                 never(call(equivalentTo(LocalDateTime.class), "now"), "time comes from Scheduler"),
                 never(call(equivalentTo(OffsetDateTime.class), "now"), "time comes from Scheduler"),
@@ -115,7 +115,7 @@ class ForbiddenCallsTest {
 
     private static ArchRule never(DescribedPredicate<JavaCall<?>> call, String why) {
         return noClasses()
-                .that(DescribedPredicate.not(BEHIND_A_DOOR))
+                .that(DescribedPredicate.not(ADAPTERS))
                 .should()
                 .callCodeUnitWhere(DescribedPredicate.describe(call.getDescription(), target -> call.test(target)))
                 .because(why);
@@ -129,19 +129,19 @@ class ForbiddenCallsTest {
 
     @ParameterizedTest
     @MethodSource("everywhere")
-    void holdsBehindTheDoorsToo(ArchRule rule) {
+    void holdsInAdaptersToo(ArchRule rule) {
         rule.check(CLASSES);
     }
 
     static List<ArchRule> everywhere() {
         return List.of(
                 noClasses()
-                        .that(DescribedPredicate.not(AT_A_TERMINAL))
+                        .that(DescribedPredicate.not(PROGRAMS))
                         .should()
                         .callMethod(System.class, "exit", int.class)
                         .because("a library never ends the process"),
                 noClasses()
-                        .that(DescribedPredicate.not(AT_A_TERMINAL))
+                        .that(DescribedPredicate.not(PROGRAMS))
                         .should()
                         .accessField(System.class, "out")
                         .orShould()

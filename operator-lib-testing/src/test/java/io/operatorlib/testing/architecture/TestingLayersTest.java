@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What may know what, in the tools for tests. */
+/** The allowed dependencies between the packages of the test tools. */
 class TestingLayersTest {
     private static final String SIMULATION = "io.operatorlib.testing";
     private static final String SIMULATION_INTERNALS = "io.operatorlib.testing.internal..";
@@ -26,22 +26,22 @@ class TestingLayersTest {
 
     static List<ArchRule> rules() {
         return List.of(
-                neverKnows(CORE, HTTP, CLUSTER, SIMULATION, CONTRACT)
+                independent(CORE, HTTP, CLUSTER, SIMULATION, CONTRACT)
                         .because("the core does not depend on its callers"),
-                neverKnows("io.operatorlib.testing.apiserver.schema..", CORE, HTTP, CLUSTER, SIMULATION)
+                independent("io.operatorlib.testing.apiserver.schema..", CORE, HTTP, CLUSTER, SIMULATION)
                         .because("a schema is checked without a server"),
-                neverKnows(HTTP, CLUSTER, SIMULATION, CONTRACT).because("the face shows the core and nothing else"),
-                neverKnows(SIMULATION, HTTP, CLUSTER, CONTRACT).because("neither sockets nor processes are simulated"),
-                neverKnows(SIMULATION_INTERNALS, HTTP, CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
+                independent(HTTP, CLUSTER, SIMULATION, CONTRACT).because("the HTTP layer serves only the core"),
+                independent(SIMULATION, HTTP, CLUSTER, CONTRACT).because("neither sockets nor processes are simulated"),
+                independent(SIMULATION_INTERNALS, HTTP, CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
                         .because("chaos tests are built on the simulation"),
-                neverKnows(CONTRACT, "io.operatorlib.testing..").because("the contract holds for any server"),
-                neverKnows("io.operatorlib.testing.network", "io.operatorlib.testing..")
-                        .because("a proxy passes bytes, whosever they are"),
-                neverKnows("io.operatorlib.testing.apiproxy", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
-                        .because("a proxy stands before any API server"),
-                neverKnows("io.operatorlib.testing.cluster.kubelet..", CORE, HTTP, PROCESS, SIMULATION)
+                independent(CONTRACT, "io.operatorlib.testing..").because("the contract holds for any server"),
+                independent("io.operatorlib.testing.network", "io.operatorlib.testing..")
+                        .because("a proxy forwards bytes of any protocol"),
+                independent("io.operatorlib.testing.apiproxy", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
+                        .because("a proxy works in front of any API server"),
+                independent("io.operatorlib.testing.cluster.kubelet..", CORE, HTTP, PROCESS, SIMULATION)
                         .because("a kubelet is a client of any API server, on any runtime"),
-                neverKnows(
+                independent(
                                 "io.operatorlib.testing.cluster.controllers..",
                                 CORE,
                                 HTTP,
@@ -49,16 +49,16 @@ class TestingLayersTest {
                                 "io.operatorlib.testing.cluster.kubelet..",
                                 SIMULATION)
                         .because("controllers are clients of any API server"),
-                neverKnows(PROCESS, HTTP, "io.operatorlib.testing.cluster", SIMULATION)
-                        .because("processes are run for a kubelet, whatever cluster it is of"));
+                independent(PROCESS, HTTP, "io.operatorlib.testing.cluster", SIMULATION)
+                        .because("processes are run for a kubelet, in any cluster"));
     }
 
-    private static ArchRule neverKnows(String who, String... whom) {
+    private static ArchRule independent(String name, String... others) {
         return noClasses()
                 .that()
-                .resideInAPackage(who)
+                .resideInAPackage(name)
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(whom).and(not(resideInAPackage(who))));
+                .dependOnClassesThat(resideInAnyPackage(others).and(not(resideInAPackage(name))));
     }
 
     @ParameterizedTest

@@ -82,7 +82,7 @@ class TidinessTest {
     }
 
     @Test
-    void everyPackageDefinesItsWordAndIsNullMarked() {
+    void everyPackageIsDocumentedAndNullMarked() {
         var packages = new TreeSet<Path>();
         sources().forEach(file -> packages.add(file.getParent()));
         assertThat(packages).allSatisfy(folder -> {

@@ -83,14 +83,14 @@ class StorageMigrationTest {
         private static final long serialVersionUID = 1;
     }
 
-    /** A door that counts what passes, and at some request kills who uses it. */
-    private static final class Deadly implements KubeApi {
-        private final KubeApi door;
+    /** An API that counts requests, and crashes its caller at a chosen one. */
+    private static final class CrashingApi implements KubeApi {
+        private final KubeApi delegate;
         private final AtomicLong patches = new AtomicLong();
         private long last = Long.MAX_VALUE;
 
-        Deadly(KubeApi door) {
-            this.door = door;
+        CrashingApi(KubeApi delegate) {
+            this.delegate = delegate;
         }
 
         @Override
@@ -99,12 +99,12 @@ class StorageMigrationTest {
                 last = Long.MAX_VALUE;
                 throw new Killed();
             }
-            return door.send(request);
+            return delegate.send(request);
         }
 
         @Override
         public ApiWatch watch(ApiRequest request) {
-            return door.watch(request);
+            return delegate.watch(request);
         }
     }
 
@@ -143,7 +143,7 @@ class StorageMigrationTest {
         var others = new AtomicLong();
         var failures = new ArrayList<String>();
         Scheduler.Task user = scheduler.fork("user", () -> write(client, scheduler, over, others, failures));
-        var deadly = new Deadly(api);
+        var deadly = new CrashingApi(api);
         int kills = 0;
         StorageMigration.Report report = null;
         long began = scheduler.nanoTime();

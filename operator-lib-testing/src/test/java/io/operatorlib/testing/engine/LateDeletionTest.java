@@ -97,7 +97,7 @@ class LateDeletionTest {
         }
     }
 
-    /** A door whose watches of greetings keep what they hear to themselves while the test says so. */
+    /** An API whose watches of greetings hold back their events until the test releases them. */
     private final class LateGreetings implements KubeApi {
         private final KubeApi api;
 

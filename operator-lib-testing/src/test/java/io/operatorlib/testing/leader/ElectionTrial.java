@@ -115,8 +115,8 @@ final class ElectionTrial implements AutoCloseable {
         }
     }
 
-    private void write(Leadership term, KubeApi door, Scheduler scheduler) throws InterruptedException {
-        KubeApi fenced = term.fence(door);
+    private void write(Leadership term, KubeApi unfenced, Scheduler scheduler) throws InterruptedException {
+        KubeApi fenced = term.fence(unfenced);
         while (true) {
             try {
                 fenced.send(ApiRequest.of(Method.PATCH, PAGE)

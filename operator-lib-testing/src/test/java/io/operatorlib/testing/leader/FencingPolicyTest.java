@@ -52,8 +52,8 @@ class FencingPolicyTest {
             return;
         }
         try (var site = new RealSite(Path.of(assets))) {
-            KubeApi a = door(site, "writer-a");
-            KubeApi b = door(site, "writer-b");
+            KubeApi a = clientOf(site, "writer-a");
+            KubeApi b = clientOf(site, "writer-b");
             for (String document : POLICY.manifest().split("(?m)^---\n")) {
                 apply(site.admin(), document);
             }
@@ -96,7 +96,7 @@ class FencingPolicyTest {
                 .isLessThan(LeaderElection.lease("writer").margin());
     }
 
-    private static KubeApi door(RealSite site, String pod) throws Exception {
+    private static KubeApi clientOf(RealSite site, String pod) throws Exception {
         String config = site.kubeconfig(pod, site.port());
         return new ClientJavaKubeApi(ClientBuilder.kubeconfig(KubeConfig.loadKubeConfig(new StringReader(config)))
                 .build());

@@ -137,13 +137,13 @@ abstract class Rival {
 
         Ours(TrapServer server, String name, Duration lease, Duration workGoesOn) {
             super(workGoesOn);
-            var door = new ClientJavaKubeApi(client(server));
+            var delegate = new ClientJavaKubeApi(client(server));
             elector = Elector.start(
                     LeaderElection.lease("work")
                             .namespace("default")
                             .identity(name)
                             .leaseDuration(lease),
-                    OperatorEnvironment.of(new Stumbling(door, this), new RealScheduler()),
+                    OperatorEnvironment.of(new Stumbling(delegate, this), new RealScheduler()),
                     leadership -> {
                         begin();
                         try {

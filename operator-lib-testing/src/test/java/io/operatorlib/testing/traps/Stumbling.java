@@ -5,8 +5,8 @@ import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 
-/** A door that throws once what a rival has in store for it. */
-record Stumbling(KubeApi door, Rival.Ours rival) implements KubeApi {
+/** An API that throws, once, the exception that the test has prepared. */
+record Stumbling(KubeApi delegate, Rival.Ours rival) implements KubeApi {
     @Override
     public ApiResponse send(ApiRequest request) {
         RuntimeException next = rival.next;
@@ -14,11 +14,11 @@ record Stumbling(KubeApi door, Rival.Ours rival) implements KubeApi {
             rival.next = null;
             throw next;
         }
-        return door.send(request);
+        return delegate.send(request);
     }
 
     @Override
     public ApiWatch watch(ApiRequest request) {
-        return door.watch(request);
+        return delegate.watch(request);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The door's own behaviour, against a plain HTTP server that does what it is told. */
+/** The HTTP client, against a plain server with scripted replies. */
 @Timeout(30)
 class ClientJavaKubeApiTest {
     private static final Duration LONG = Duration.ofSeconds(20);
@@ -223,7 +223,7 @@ class ClientJavaKubeApiTest {
     }
 
     @Test
-    void whoeverClosesAWatchEndsItForItsReader() throws Exception {
+    void closingAWatchInAnotherThreadEndsItForItsReader() throws Exception {
         answer = exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();

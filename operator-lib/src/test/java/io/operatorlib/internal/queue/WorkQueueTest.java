@@ -308,7 +308,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void whatIsDueIsTakenInTimeWhoeverIsCalledAwayMeanwhile() throws InterruptedException {
+    void aDueKeyIsTakenInTimeEvenIfAWaitingWorkerGetsOtherWork() throws InterruptedException {
         var real = new RealScheduler();
         for (int i = 0; i < 20; i++) {
             var shared = new WorkQueue<String>(real, Backoff.RECONCILE, QueueMetrics.NONE);

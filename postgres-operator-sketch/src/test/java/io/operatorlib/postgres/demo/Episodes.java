@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Hurts a cluster by seed, again and again, while a writer of each instance's own tries it all the time: so whoever
- * takes a write that it must not take is seen. After each episode nothing that was acknowledged may be missing, or no more
- * than the status had announced.
+ * Injects seeded faults into a cluster, episode after episode. Each instance has a writer of its own, which finds an instance
+ * that accepts a write although it must not. After each episode no acknowledged write may be missing, or no more than the
+ * status had announced.
  */
 public final class Episodes {
     private static final Duration PATIENCE = Duration.ofMinutes(2);

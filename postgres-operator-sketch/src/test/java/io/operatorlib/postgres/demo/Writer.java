@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An application that writes all the time, to whoever lets it, and remembers what was acknowledged, and by whom. */
+/** A client that writes continuously to any instance that accepts it, and records which instance acknowledged each write. */
 final class Writer implements AutoCloseable {
     private static final String TABLE = "create table if not exists writes"
             + " (writer text, n bigint, instance text, words text, primary key (writer, n))";

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies between the model's instances, and the clients that write to whoever lets them; it judges what they are told.
+ * The network between the model's instances, and clients that write to any instance that accepts it and check the replies.
  */
 final class PostgresModel {
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(100);

@@ -26,7 +26,7 @@ class PostgresSimulationTest {
     /** Seeds for each story: {@code -Doperatorlib.sim.seeds=20} for a longer night. */
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
-    /** Of so many effects one is harmed by day; at night each is, by {@code -Doperatorlib.sim.every=1}. */
+    /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
     private static final int EVERY = 24;
 
     /** Of the stories those are told whose name has this in it: {@code -Doperatorlib.sim.story=switch}, for example. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -143,6 +144,11 @@ public final class EtcdModel {
     /** Tells whether a process has been the leader for this time. */
     public boolean leadsFor(EtcdProcess process, Duration time) {
         return process.leads && now() - process.leadsSince >= time.toNanos();
+    }
+
+    /** Tells whether a process serves linearizable reads, or did within this time. */
+    public boolean servedWithin(EtcdProcess process, Duration time) {
+        return canRead(process) || process.stoppedServing.stream().anyMatch(at -> now() - at < time.toNanos());
     }
 
     /** Cuts the connection between two addresses. */
@@ -331,8 +337,17 @@ public final class EtcdModel {
                 raft.settle(process);
             }
         }
+        processes.forEach(this::noteService);
         settling = false;
         changed();
+    }
+
+    private void noteService(EtcdProcess process) {
+        boolean serves = process.running() && canRead(process);
+        if (process.served && !serves) {
+            process.stoppedServing = OptionalLong.of(now());
+        }
+        process.served = serves;
     }
 
     private void refreshConnections(EtcdProcess process) {

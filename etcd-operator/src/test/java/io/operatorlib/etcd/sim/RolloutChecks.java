@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * EtcdModel} checks that no member skips a minor version.
  */
 final class RolloutChecks {
-    /** Longer than leadership may move between an observation and the next write. */
+    /** Longer than the time between the operator's observation and its next write, in which it cannot notice a change. */
     private static final Duration SETTLED = Duration.ofSeconds(5);
 
     private static final String TEMPLATE = "etcd.database.coreos.com/template";
@@ -75,8 +75,9 @@ final class RolloutChecks {
     }
 
     private boolean isReplaced(EtcdProcess former) {
-        return !model.running(running ->
-                        running != former && running.flags.name().equals(former.flags.name()) && model.canRead(running))
+        return !model.running(running -> running != former
+                        && running.flags.name().equals(former.flags.name())
+                        && model.servedWithin(running, SETTLED))
                 .isEmpty();
     }
 

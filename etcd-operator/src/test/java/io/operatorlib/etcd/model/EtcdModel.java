@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -45,6 +44,8 @@ public final class EtcdModel {
     private final TreeSet<String> failing = new TreeSet<>();
     private Duration extraStartTime = Duration.ZERO;
     private long requests;
+    private final ServiceHistory history = new ServiceHistory();
+    private Duration stopping = Duration.ofMillis(50);
     private boolean settling;
     private boolean resolves = true;
 
@@ -146,9 +147,15 @@ public final class EtcdModel {
         return process.leads && now() - process.leadsSince >= time.toNanos();
     }
 
-    /** Tells whether a process serves linearizable reads, or did within this time. */
-    public boolean servedWithin(EtcdProcess process, Duration time) {
-        return canRead(process) || process.stoppedServing.stream().anyMatch(at -> now() - at < time.toNanos());
+    /** The processes that serve linearizable reads, or did within this time; at most one of each member. */
+    public List<EtcdProcess> servedWithin(Duration time) {
+        history.update(running(this::canRead), now());
+        return history.within(time, now());
+    }
+
+    /** Sets how long a process serves on after SIGTERM. */
+    public void stopsAfter(Duration time) {
+        stopping = time;
     }
 
     /** Cuts the connection between two addresses. */
@@ -232,7 +239,7 @@ public final class EtcdModel {
                     .max(Comparator.comparingLong(EtcdProcess::id))
                     .ifPresent(raft::lead);
         }
-        after(Duration.ofMillis(50), () -> exit(process, 0, "received SIGTERM"));
+        after(stopping, () -> exit(process, 0, "received SIGTERM"));
     }
 
     public void kill(EtcdProcess process) {
@@ -337,17 +344,9 @@ public final class EtcdModel {
                 raft.settle(process);
             }
         }
-        processes.forEach(this::noteService);
+        history.update(running(this::canRead), now());
         settling = false;
         changed();
-    }
-
-    private void noteService(EtcdProcess process) {
-        boolean serves = process.running() && canRead(process);
-        if (process.served && !serves) {
-            process.stoppedServing = OptionalLong.of(now());
-        }
-        process.served = serves;
     }
 
     private void refreshConnections(EtcdProcess process) {

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -46,11 +45,6 @@ public final class EtcdProcess {
     String exitMessage = "";
     public boolean leads;
     long leadsSince;
-
-    /** Whether it served linearizable reads after the last change of the model. */
-    boolean served;
-
-    OptionalLong stoppedServing = OptionalLong.empty();
 
     @Nullable
     EtcdProcess leader;

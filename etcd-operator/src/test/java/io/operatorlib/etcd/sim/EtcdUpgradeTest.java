@@ -84,6 +84,25 @@ class EtcdUpgradeTest {
         }
     }
 
+    /** Seed 5096 of etcd-upgraded: the member still served its old release, so the operator went on to the next one. */
+    @Test
+    void aVersionThatIsSetBackWhileAMemberIsAboutToRestartTakesNoSecondMemberDown() {
+        play(false, "3.6.16", cluster -> {
+            cluster.model().stopsAfter(Duration.ofSeconds(2));
+            cluster.version("3.7.3");
+            cluster.eventually(
+                    UPGRADED,
+                    "two pods have the new image",
+                    () -> cluster.kubernetes().list(TestCluster.PODS).stream()
+                                    .filter(pod ->
+                                            Json.object(pod, "spec").toString().contains("v3.7.3"))
+                                    .count()
+                            == 2);
+            cluster.version("3.6.16");
+            cluster.converges(3);
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void oneEditUpgradesAClusterThroughThreeMinorVersionsAndOneBack(boolean persistent) {

@@ -90,16 +90,18 @@ final class InvariantChecks {
     private void checkReplaced(LoggedRequest request) {
         var clusters = clusters();
         long newest = clusters.get(clusters.size() - 1);
-        var leader = model.leader(newest);
-        if (leader.isEmpty()) {
+        var members = members(newest);
+        long served = model.servedWithin(RolloutChecks.SETTLED).stream()
+                .filter(process -> members.contains(process.flags.name()))
+                .count();
+        if (served == 0 && model.leader(newest).isEmpty()) {
             model.violation("R3: " + request.name() + " was deleted, and the restored cluster does not serve");
             return;
         }
         int size = cluster.get(TestCluster.CLUSTERS + "/" + TestCluster.NAME)
                 .map(etcd -> etcd.getAsJsonObject("spec").get("size").getAsInt())
                 .orElse(0);
-        boolean all = model.running(newest).stream().filter(model::canRead).count() >= size;
-        if (request.resource().equals("persistentvolumeclaims") && !all) {
+        if (request.resource().equals("persistentvolumeclaims") && served < size) {
             model.violation("R3: the volume " + request.name() + " was deleted before all restored members served");
         }
     }

@@ -190,6 +190,7 @@ class InvariantChecksTest {
             cluster.converges(1);
             var name = TestCluster.name(cluster.kubernetes().list(collection).get(0));
             before.accept(cluster);
+            sim.pass(RolloutChecks.SETTLED.plusSeconds(1));
             cluster.kubernetes()
                     .operator(ports -> ports.kubeApi()
                             .send(ApiRequest.of(ApiRequest.Method.DELETE, collection + "/" + name))

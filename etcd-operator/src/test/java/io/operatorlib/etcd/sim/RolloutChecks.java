@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class RolloutChecks {
     /** Longer than the time between the operator's observation and its next write, in which it cannot notice a change. */
-    private static final Duration SETTLED = Duration.ofSeconds(5);
+    static final Duration SETTLED = Duration.ofSeconds(5);
 
     private static final String TEMPLATE = "etcd.database.coreos.com/template";
 
@@ -67,7 +67,7 @@ final class RolloutChecks {
         if (others && model.canRead(process.get()) && model.leadsFor(process.get(), SETTLED)) {
             model.violation("R2: " + request.name() + " was taken down while it was the leader");
         }
-        changed.put(request.name(), process.get());
+        changed.putIfAbsent(request.name(), process.get());
     }
 
     private boolean serves(EtcdProcess process) {
@@ -75,10 +75,8 @@ final class RolloutChecks {
     }
 
     private boolean isReplaced(EtcdProcess former) {
-        return !model.running(running -> running != former
-                        && running.flags.name().equals(former.flags.name())
-                        && model.servedWithin(running, SETTLED))
-                .isEmpty();
+        return model.servedWithin(SETTLED).stream()
+                .anyMatch(later -> later != former && later.flags.name().equals(former.flags.name()));
     }
 
     private static Optional<String> annotation(Optional<JsonObject> object) {

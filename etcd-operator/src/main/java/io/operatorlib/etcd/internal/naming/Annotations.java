@@ -18,6 +18,9 @@ public final class Annotations {
     /** The part of the spec from which the member was made, in JSON. */
     public static final String TEMPLATE = EtcdCluster.GROUP + "/template";
 
+    /** On a pod whose image was changed while its member served: the restart count of the container before that. */
+    public static final String RESTARTS_BEFORE_IMAGE = EtcdCluster.GROUP + "/restarts-before-image";
+
     /** On the pod and the volume claim of a member that restores data beside a cluster: the name of the EtcdRestore. */
     public static final String RESTORE = EtcdCluster.GROUP + "/restore";
 

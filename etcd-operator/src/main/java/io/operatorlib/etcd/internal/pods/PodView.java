@@ -94,15 +94,18 @@ public record PodView(
      * @param image the name of the image that it runs
      * @param waitsFor the reason of its waiting state; empty if it does not wait
      * @param ran whether it has run at least once
+     * @param restarts how often the kubelet has started it again
      */
-    record Container(String image, String waitsFor, boolean ran) {
+    record Container(String image, String waitsFor, boolean ran, int restarts) {
         private static Container of(V1ContainerStatus status) {
             var waiting = Optional.ofNullable(status.getState()).map(state -> state.getWaiting());
             var ended = Optional.ofNullable(status.getLastState()).map(state -> state.getTerminated());
+            int restarts = Objects.requireNonNullElse(status.getRestartCount(), 0);
             return new Container(
                     text(status.getImage()),
                     text(waiting.map(state -> state.getReason()).orElse("")),
-                    ended.isPresent() || Objects.requireNonNullElse(status.getRestartCount(), 0) > 0);
+                    ended.isPresent() || restarts > 0,
+                    restarts);
         }
 
         private boolean neverRan() {
@@ -190,6 +193,16 @@ public record PodView(
     /** Tells whether a container is known to run this image. Some container engines give it another name. */
     public boolean runs(String image) {
         return containers.stream().anyMatch(container -> container.image().equals(image));
+    }
+
+    /** The restarts of its containers, of which the operator makes only one. */
+    public int restarts() {
+        return containers.stream().mapToInt(Container::restarts).sum();
+    }
+
+    /** Tells whether the image was changed, and the kubelet has not restarted the container since. */
+    public boolean awaitsRestart() {
+        return annotation(Annotations.RESTARTS_BEFORE_IMAGE).equals(String.valueOf(restarts()));
     }
 
     String annotation(String key) {

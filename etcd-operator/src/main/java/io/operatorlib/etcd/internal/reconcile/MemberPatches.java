@@ -12,6 +12,7 @@ import io.operatorlib.etcd.internal.naming.Labels;
 import io.operatorlib.etcd.internal.pods.MemberPod;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,9 +24,17 @@ interface MemberPatches {
     Plan<ClusterStatus> add(Plan<ClusterStatus> plan);
 
     /** Restarts the container of a member with another image; its data in the pod stays. */
-    static MemberPatches image(Observed<?, ?> seen, MemberInventory inventory, MemberTemplate template, String member) {
+    static MemberPatches image(
+            Observed<?, ?> seen, MemberInventory inventory, MemberTemplate template, String member, boolean serves) {
         var pod = pod(inventory, member);
-        var patch = new TreeMap<String, Object>(metadata(seen, pod, template));
+        // the count of a container that does not run, or keeps its image, may stay as it is
+        boolean restarts = serves
+                && pod.template()
+                        .filter(had -> had.imageName().equals(template.imageName()))
+                        .isEmpty();
+        var count = Collections.singletonMap(
+                Annotations.RESTARTS_BEFORE_IMAGE, restarts ? String.valueOf(pod.restarts()) : null);
+        var patch = new TreeMap<String, Object>(metadata(seen, pod, template, count));
         patch.put(
                 "spec",
                 Map.of("containers", List.of(Map.of("name", MemberPod.CONTAINER, "image", template.imageName()))));
@@ -53,7 +62,7 @@ interface MemberPatches {
             if (differs && !pod.terminating() && MemberChange.between(has, template) == MemberChange.NONE) {
                 var claim = inventory.claims().get(pod.name());
                 plan = claim == null ? plan : claim(plan, claim, template);
-                plan = plan.patch(pod.named(), metadata(seen, pod, template));
+                plan = plan.patch(pod.named(), metadata(seen, pod, template, Map.of()));
             }
         }
         return plan;
@@ -68,14 +77,16 @@ interface MemberPatches {
         return plan.patch(claim, BootstrapRecord.annotate(Annotations.TEMPLATE, template.json()));
     }
 
-    /** A merge patch to the labels and annotations of the template. */
-    private static Map<String, Object> metadata(Observed<?, ?> seen, PodView pod, MemberTemplate template) {
+    /** A merge patch to the labels and annotations of the template, and to further annotations. */
+    private static Map<String, Object> metadata(
+            Observed<?, ?> seen, PodView pod, MemberTemplate template, Map<String, ?> further) {
         var had = pod.template().orElse(template).podSettings();
         var wants = template.podSettings();
         var labels = changes(
                 had.labels(), wants.labels(), Labels.of(seen.meta(), pod.name()).keySet());
         var annotations = changes(had.annotations(), wants.annotations(), Set.of());
         annotations.put(Annotations.TEMPLATE, template.json());
+        annotations.putAll(further);
         return Map.of("metadata", Map.of("labels", labels, "annotations", annotations));
     }
 

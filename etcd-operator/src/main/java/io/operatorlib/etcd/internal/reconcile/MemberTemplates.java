@@ -97,6 +97,7 @@ final class MemberTemplates {
                 listed.flatMap(MemberTemplates::release),
                 persistent
                         || pod.filter(known -> known.runs(template.imageName())).isPresent(),
+                pod.filter(PodView::awaitsRestart).isPresent(),
                 pod.filter(PodView::ready).isPresent(),
                 pod.flatMap(PodView::trouble).isPresent());
     }

@@ -108,7 +108,11 @@ final class RolloutSteps {
                     plan,
                     change.member(),
                     MemberPatches.image(
-                            seen, inventory, target.template(), change.member().name()));
+                            seen,
+                            inventory,
+                            target.template(),
+                            change.member().name(),
+                            change.member().state() == MemberState.VOTER_SERVING));
         }
         if (step instanceof Rollout.Recreate recreate) {
             return disrupt(

@@ -89,7 +89,7 @@ final class UnreachableCluster {
                 plan = MemberPatches.recreation(inventory, target.template(), pod.name())
                         .add(plan);
             } else if (change == MemberChange.IMAGE) {
-                plan = MemberPatches.image(seen, inventory, target.template(), pod.name())
+                plan = MemberPatches.image(seen, inventory, target.template(), pod.name(), /* serves= */ false)
                         .add(plan);
             }
         }

@@ -42,6 +42,7 @@ public final class Rollout {
      *
      * @param runs the release that it reports; empty while it does not answer
      * @param restarted whether the container is known to run the image of the template
+     * @param awaitsRestart whether the container has not been restarted since its image was changed
      * @param ready whether the pod is ready. An observation of etcd may be older than the pod; this is not
      * @param stuck whether the pod cannot run
      */
@@ -50,6 +51,7 @@ public final class Rollout {
             MemberTemplate template,
             Optional<EtcdRelease> runs,
             boolean restarted,
+            boolean awaitsRestart,
             boolean ready,
             boolean stuck) {
 
@@ -245,6 +247,16 @@ public final class Rollout {
         }
         // a member that does not run its release yet may be restarting for an earlier edit: no other one is taken down
         var unsettled = behind.stream().filter(unit -> !runsItsRelease(unit)).toList();
+        // with its former image back, such a member would look finished while the kubelet is stopping it
+        var stopping = unsettled.stream()
+                .filter(unit -> unit.awaitsRestart() && !unit.restarted())
+                .findFirst();
+        if (stopping.isPresent()) {
+            return new Wait(
+                    Reason.ROLLING_OUT,
+                    stopping.get().member().name() + " is being restarted for an earlier edit",
+                    false);
+        }
         var candidates = unsettled.isEmpty() ? behind : unsettled;
         var follower =
                 candidates.stream().filter(unit -> !unit.member().leader()).findFirst();

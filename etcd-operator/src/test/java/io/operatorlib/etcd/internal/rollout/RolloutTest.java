@@ -52,7 +52,7 @@ final class RolloutTest {
 
     private static Unit unit(
             MemberState state, MemberTemplate template, Optional<EtcdRelease> runs, boolean ready, boolean stuck) {
-        return new Unit(new Member("m", 1, state, false), template, runs, true, ready, stuck);
+        return new Unit(new Member("m", 1, state, false), template, runs, true, false, ready, stuck);
     }
 
     /** Each combination, with each member as the leader. */
@@ -82,6 +82,7 @@ final class RolloutTest {
                     unit.template(),
                     unit.runs(),
                     unit.restarted(),
+                    unit.awaitsRestart(),
                     unit.ready(),
                     unit.stuck()));
         }
@@ -243,7 +244,7 @@ final class RolloutTest {
     @Test
     void aLearnerWithAnotherReleaseThanDeclaredGetsNoVote() {
         var learner = new Member("new", 9, MemberState.LEARNER_SERVING, false);
-        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.3"), true, true, false);
+        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.3"), true, false, true, false);
         var others = named(List.of(unit(MemberState.VOTER_SERVING, OLD, OLD.release(), true, false)), 0);
         var units = new ArrayList<>(others);
         units.add(unit);

@@ -44,7 +44,7 @@ public final class EtcdModel {
     private final TreeSet<String> failing = new TreeSet<>();
     private Duration extraStartTime = Duration.ZERO;
     private long requests;
-    private final ServiceHistory history = new ServiceHistory();
+    private final EtcdProcess.ServiceHistory history = new EtcdProcess.ServiceHistory();
     private Duration stopping = Duration.ofMillis(50);
     private boolean settling;
     private boolean resolves = true;

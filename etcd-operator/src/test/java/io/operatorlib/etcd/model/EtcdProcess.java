@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -185,5 +187,28 @@ public final class EtcdProcess {
     @Override
     public String toString() {
         return flags.name() + "@" + address;
+    }
+
+    /** The last process of each member that served linearizable reads, and when it stopped. */
+    static final class ServiceHistory {
+        private final Map<String, Service> members = new TreeMap<>();
+
+        /** @param until in nanoseconds; empty while the process serves */
+        private record Service(EtcdProcess process, OptionalLong until) {}
+
+        /** Records which processes serve from now on. */
+        void update(List<EtcdProcess> serving, long now) {
+            members.replaceAll((name, service) ->
+                    service.until().isEmpty() ? new Service(service.process(), OptionalLong.of(now)) : service);
+            serving.forEach(process -> members.put(process.flags.name(), new Service(process, OptionalLong.empty())));
+        }
+
+        /** The processes that serve, or did within this time; at most one of each member. */
+        List<EtcdProcess> within(Duration time, long now) {
+            return members.values().stream()
+                    .filter(service -> now - service.until().orElse(now) < time.toNanos())
+                    .map(Service::process)
+                    .toList();
+        }
     }
 }

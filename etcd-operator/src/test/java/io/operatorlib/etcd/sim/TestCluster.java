@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.spec.EtcdRelease;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.etcd.model.ModelEtcdClient;
+import io.operatorlib.etcd.sim.kubernetes.StorageControllers;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Program;
 import io.operatorlib.testing.Sim;

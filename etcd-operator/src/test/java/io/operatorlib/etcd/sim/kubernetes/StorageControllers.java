@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.sim;
+package io.operatorlib.etcd.sim.kubernetes;
 
 import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.internal.kube.KindRef;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The controllers of a simulated cluster for volumes and garbage collection. */
-final class StorageControllers {
+public final class StorageControllers {
     /** The kinds of which an etcd cluster consists. */
     private static final Set<String> GARBAGE_COLLECTED = Set.of(
             "pods",
@@ -26,7 +26,7 @@ final class StorageControllers {
 
     private StorageControllers() {}
 
-    static void start(SimCluster kubernetes, ModelContainerRuntime runtime) {
+    public static void start(SimCluster kubernetes, ModelContainerRuntime runtime) {
         kubernetes.create("/apis/storage.k8s.io/v1/storageclasses", """
                 {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "model",
                     "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}},

@@ -1,0 +1,5 @@
+/** The controllers of Kubernetes that a simulated cluster needs. */
+@NullMarked
+package io.operatorlib.etcd.sim.kubernetes;
+
+import org.jspecify.annotations.NullMarked;

@@ -219,7 +219,9 @@ class NamesInPagesTest {
         String readme = String.valueOf(repository.pages().get(Path.of("README.md")));
         String figures = readme.substring(readme.indexOf("## Headline figures"), readme.indexOf("## Documentation"));
         String benchmarks = String.valueOf(repository.pages().get(Path.of("docs/project/benchmarks.md")));
-        assertThat(Pattern.compile("\\d[\\d.,]* (ms|s|MB|MiB)\\b").matcher(figures).results())
+        assertThat(Pattern.compile("\\d[\\d.,]* (ms|s|MB|MiB)\\b")
+                        .matcher(figures)
+                        .results())
                 .isNotEmpty()
                 .allSatisfy(figure -> assertThat(benchmarks).contains(figure.group()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.Gson;
+import io.operatorlib.etcd.internal.naming.Annotations;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.internal.json.Json;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Invariant R1: a member is taken down only after the last one has come back. */
 class RolloutChecksTest {
-    private static final String TEMPLATE = "etcd.database.coreos.com/template";
-
     private final Sim sim = Sim.seeded(1);
     private final TestCluster cluster = new TestCluster(sim, TestCluster.shippedRole()).withStorage();
     private final EtcdModel model = cluster.model();
@@ -80,7 +79,8 @@ class RolloutChecksTest {
     /** Shows the checks, and only them, the deletion of a pod whose claim has another template. */
     private void takeDown(String member) {
         String claim = TestCluster.CLAIMS + "/" + member;
-        String template = Json.text(cluster.kubernetes().get(claim).orElseThrow(), "metadata", "annotations", TEMPLATE);
+        String template = Json.text(
+                cluster.kubernetes().get(claim).orElseThrow(), "metadata", "annotations", Annotations.TEMPLATE);
         annotate(claim, "another");
         checks.check(
                 new LoggedRequest(0, "operator", "delete", "", "pods", "", "default", member, 200, true, ""),
@@ -89,7 +89,7 @@ class RolloutChecksTest {
     }
 
     private void annotate(String claim, String template) {
-        var annotations = Map.of("annotations", Map.of(TEMPLATE, template));
+        var annotations = Map.of("annotations", Map.of(Annotations.TEMPLATE, template));
         cluster.kubernetes().patch(claim, new Gson().toJson(Map.of("metadata", annotations)));
     }
 }

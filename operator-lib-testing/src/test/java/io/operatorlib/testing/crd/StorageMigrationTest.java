@@ -143,14 +143,14 @@ class StorageMigrationTest {
         var others = new AtomicLong();
         var failures = new ArrayList<String>();
         Scheduler.Task user = scheduler.fork("user", () -> write(client, scheduler, over, others, failures));
-        var deadly = new CrashingApi(api);
+        var crashing = new CrashingApi(api);
         int kills = 0;
         StorageMigration.Report report = null;
         long began = scheduler.nanoTime();
         while (report == null) {
-            deadly.last = kills < KILLS ? deadly.patches.get() + 1 + OBJECTS / (KILLS + 2) : Long.MAX_VALUE;
+            crashing.last = kills < KILLS ? crashing.patches.get() + 1 + OBJECTS / (KILLS + 2) : Long.MAX_VALUE;
             try {
-                report = new StorageMigration(deadly, scheduler, "operator").run(AFTER);
+                report = new StorageMigration(crashing, scheduler, "operator").run(AFTER);
             } catch (Killed e) {
                 kills++;
             }
@@ -163,7 +163,7 @@ class StorageMigrationTest {
         assertThat(kills).isEqualTo(KILLS);
         assertThat(failures).isEmpty();
         assertThat(storedVersions(api, AFTER)).containsExactly("v2");
-        double requests = (double) deadly.patches.get() / OBJECTS;
+        double requests = (double) crashing.patches.get() / OBJECTS;
         System.out.printf(
                 "storage migration on the %s: %d objects, %d writes by others meanwhile, %d kills, %.2f requests an"
                         + " object, %.1f s%n",

@@ -27,17 +27,12 @@ import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import io.operatorlib.etcd.internal.users.Users;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The structure of the etcd operator: which packages and classes may depend on which, and how large they may be. */
+/** The structure of the etcd operator: which packages and classes may depend on which. */
 final class EtcdArchitectureTest {
     private static final String ROOT = "io.operatorlib.etcd";
 
@@ -80,8 +75,6 @@ final class EtcdArchitectureTest {
             JetcdEtcd.class,
             Planner.class,
             Storage.class);
-
-    private static final int MAX_FILES = 25;
 
     private static final DescribedPredicate<JavaClass> PLANNER = among(
             "belong to the planner",
@@ -147,16 +140,6 @@ final class EtcdArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + ".internal..")
                 .check(CLASSES);
-    }
-
-    @Test
-    void packagesStaySmall() throws IOException {
-        try (Stream<Path> paths = Files.walk(Path.of("src"))) {
-            var files = paths.filter(path -> path.toString().endsWith(".java")).toList();
-            assertThat(files.stream().collect(Collectors.groupingBy(Path::getParent, Collectors.counting())))
-                    .allSatisfy((folder, count) ->
-                            assertThat(count).as(folder.toString()).isLessThanOrEqualTo(MAX_FILES));
-        }
     }
 
     @Test

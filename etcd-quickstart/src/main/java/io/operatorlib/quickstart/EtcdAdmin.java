@@ -110,7 +110,7 @@ public final class EtcdAdmin {
     }
 
     /** Changes fields of a cluster's spec, by a merge patch. */
-    void edit(String name, String spec) {
+    public void edit(String name, String spec) {
         client.mergePatch(CLUSTERS, key(name), Json.parse("{\"spec\":" + spec + "}"), "quickstart");
     }
 
@@ -351,7 +351,7 @@ public final class EtcdAdmin {
     }
 
     /** The process of a member on this machine, if it runs. */
-    static Optional<ProcessHandle> find(String member) {
+    public static Optional<ProcessHandle> find(String member) {
         return etcds(name -> name.equals(member)).findFirst();
     }
 

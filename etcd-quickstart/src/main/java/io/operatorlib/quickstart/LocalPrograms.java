@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param otherEtcds the directories of other versions of {@code etcd}, for upgrades
  */
 public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
-    static final String OPERATOR = "io.operatorlib.etcd.EtcdOperator";
+    public static final String OPERATOR = "io.operatorlib.etcd.EtcdOperator";
 
     /** The program that restores snapshots. etcd 3.4 has none. */
     private static final String ETCDUTL = "etcdutl";
@@ -114,7 +114,7 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
     }
 
     /** The command that runs the operator outside a pod. */
-    List<String> operatorCommand() throws IOException {
+    public List<String> operatorCommand() throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Stream.of(Stream.of(java), Stream.of(OPTIONS), Stream.of("-cp", classPath(), OPERATOR))
                 .flatMap(part -> part)

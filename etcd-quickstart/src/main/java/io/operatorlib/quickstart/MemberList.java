@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  * @param voters the names of the voting members
  * @param learners the number of learners
  */
-record MemberList(long clusterId, Set<String> voters, int learners) {
+public record MemberList(long clusterId, Set<String> voters, int learners) {
     private static final int TRY_MILLIS = 1000;
 
     /**
@@ -24,7 +24,7 @@ record MemberList(long clusterId, Set<String> voters, int learners) {
      *
      * @return empty if a member did not answer, or if two answers differ
      */
-    static Optional<MemberList> read(List<String> clientUrls) throws InterruptedException {
+    public static Optional<MemberList> read(List<String> clientUrls) throws InterruptedException {
         MemberList first = null;
         for (String url : clientUrls) {
             var list = ask(url);

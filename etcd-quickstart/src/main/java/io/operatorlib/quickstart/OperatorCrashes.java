@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * must reach its desired state, as Kubernetes and etcd show it: exactly the desired pods, voting members and volume claims, with
  * the same cluster ID as at the beginning; after the deletion, nothing.
  */
-final class OperatorCrashes {
+public final class OperatorCrashes {
     private static final String PERSISTENT = "  storage: {persistent: {size: 1Gi}}\n";
 
     /** Short, because each kill waits for the restart. */
@@ -38,7 +38,7 @@ final class OperatorCrashes {
     }
 
     /** Options with which a killed operator restarts soon, however often it was killed. */
-    static LocalClusterOptions withShortBackoff(LocalClusterOptions options) {
+    public static LocalClusterOptions withShortBackoff(LocalClusterOptions options) {
         return options.backoff(FIRST_BACKOFF, MAX_BACKOFF);
     }
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
  *
  * @param versions that there are images of, the oldest first. The cluster has that one, and gets the newest
  */
-record Upgrade(EtcdAdmin admin, String cluster, List<String> versions) {
-    Upgrade {
+public record Upgrade(EtcdAdmin admin, String cluster, List<String> versions) {
+    public Upgrade {
         versions = List.copyOf(versions);
     }
 
@@ -20,13 +20,13 @@ record Upgrade(EtcdAdmin admin, String cluster, List<String> versions) {
     }
 
     /** Declares the newest version, and that an upgrade may pass through the others only. */
-    void begin() {
+    public void begin() {
         String path = versions.stream().map(version -> '"' + version + '"').collect(Collectors.joining(","));
         admin.edit(cluster, "{\"version\":\"" + newest() + "\",\"upgradePath\":[" + path + "]}");
     }
 
     /** Tells whether all members run the newest version and have agreed on it. */
-    boolean isComplete() {
+    public boolean isComplete() {
         var status = status();
         return Json.text(status, "version").equals(newest()) && !status.has("rollout") && admin.healthy(cluster, 3);
     }

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for conditions on a real cluster. */
-final class Await {
+public final class Await {
     /** Generous: whatever takes longer, even on a busy machine, is broken and not slow. */
     private static final Duration DEADLINE = Duration.ofMinutes(4);
 
@@ -13,11 +13,11 @@ final class Await {
 
     private Await() {}
 
-    static void until(String what, BooleanSupplier reached) {
+    public static void until(String what, BooleanSupplier reached) {
         until(what, reached, () -> "");
     }
 
-    static void until(String what, BooleanSupplier reached, Supplier<?> lastSeen) {
+    public static void until(String what, BooleanSupplier reached, Supplier<?> lastSeen) {
         if (!reached(DEADLINE, reached)) {
             throw new AssertionError("not within " + DEADLINE + ": " + what + "; last seen: " + lastSeen.get());
         }
@@ -35,7 +35,7 @@ final class Await {
         return true;
     }
 
-    static void pause(Duration time) {
+    public static void pause(Duration time) {
         try {
             Thread.sleep(time.toMillis());
         } catch (InterruptedException e) {

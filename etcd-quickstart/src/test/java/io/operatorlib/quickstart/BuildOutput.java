@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Finds the results of the build and the programs that {@code ./quickstart} uses. */
-final class BuildOutput {
+public final class BuildOutput {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
 
     private BuildOutput() {}
 
     /** etcd and the operator, as {@code ./quickstart} finds them. */
-    static LocalPrograms programs() {
+    public static LocalPrograms programs() {
         try {
             var finder = new ProcessBuilder(
                             PROJECT.resolve("tools/etcd-binaries").toString(), "--pair")

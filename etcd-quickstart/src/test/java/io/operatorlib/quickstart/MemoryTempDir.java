@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * Temporary directories in memory, if the machine has enough: two dozen etcd members on one disk would mostly wait for it. A
  * killed process loses the same data either way.
  */
-final class MemoryTempDir implements TempDirFactory {
+public final class MemoryTempDir implements TempDirFactory {
     private static final Path FOLDER = Path.of("/dev/shm");
 
     /** Each of two dozen members allocates 128 MB for its log; the rest is a reserve. */
@@ -23,7 +23,7 @@ final class MemoryTempDir implements TempDirFactory {
         return folder("junit-");
     }
 
-    static Path folder(String prefix) throws IOException {
+    public static Path folder(String prefix) throws IOException {
         return hasRoom() ? Files.createTempDirectory(FOLDER, prefix) : Files.createTempDirectory(prefix);
     }
 

@@ -2,7 +2,7 @@ package io.operatorlib.testing;
 
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.testing.internal.ErrorStatus;
+import io.operatorlib.testing.internal.api.ErrorStatus;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -3,12 +3,12 @@ package io.operatorlib.testing;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.internal.Effects;
 import io.operatorlib.testing.internal.Kernel;
-import io.operatorlib.testing.internal.Network;
 import io.operatorlib.testing.internal.ProcessRun;
-import io.operatorlib.testing.internal.SimKubeApi;
-import io.operatorlib.testing.internal.WatchEventLog;
+import io.operatorlib.testing.internal.api.Effects;
+import io.operatorlib.testing.internal.api.Network;
+import io.operatorlib.testing.internal.api.SimKubeApi;
+import io.operatorlib.testing.internal.api.WatchEventLog;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -17,7 +17,6 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.operatorlib.KubeApis;
 import java.util.ArrayList;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +30,6 @@ class LayersTest {
     private static final Set<String> HIDDEN = Set.of("okhttp3.", "com.google.gson.", "io.operatorlib.internal.");
 
     private static final String INTERNAL = "io.operatorlib.internal";
-
-    /** A newcomer reads the list of a package's files at a glance. */
-    private static final int LARGEST_PACKAGE = 25;
 
     /** One slice for each package, whatever its depth. Public types may use internal ones, and the other way round. */
     private static final SliceAssignment EACH_INTERNAL_PACKAGE = new SliceAssignment() {
@@ -82,22 +78,6 @@ class LayersTest {
     @Test
     void theInternalPackagesHaveNoCycles() {
         slices().assignedFrom(EACH_INTERNAL_PACKAGE).should().beFreeOfCycles().check(CLASSES);
-    }
-
-    @Test
-    void eachInternalPackageStatesItsPurposeAndHasAtMostTwentyFiveFiles() {
-        var files = new TreeMap<String, Integer>();
-        for (JavaClass type : CLASSES) {
-            if (type.getPackageName().startsWith(INTERNAL) && type.isTopLevelClass()) {
-                files.merge(type.getPackageName(), 1, Integer::sum);
-            }
-        }
-        assertThat(files)
-                .allSatisfy((name, number) -> assertThat(number).as(name).isLessThanOrEqualTo(LARGEST_PACKAGE));
-        assertThat(files.keySet())
-                .allSatisfy(name -> assertThat(CLASSES.contain(name + ".package-info"))
-                        .as(name + " has a package-info.java")
-                        .isTrue());
     }
 
     @Test

@@ -88,7 +88,7 @@ public record Call(
     }
 
     /** Parses a boolean as Go does; a parameter without a value is true. */
-    static boolean truth(String text) {
+    private static boolean truth(String text) {
         return switch (text) {
             case "", "1", "t", "T", "true", "TRUE", "True" -> true;
             default -> false;
@@ -113,24 +113,18 @@ public record Call(
         return request.method().mutating();
     }
 
-    String query(String name) {
+    /** The value of a query parameter; empty if the request has none of this name. */
+    public String query(String name) {
         return request.query().getOrDefault(name, "");
     }
 
-    boolean flag(String name) {
+    /** Whether a boolean query parameter, for example {@code allowWatchBookmarks}, is present and true. */
+    public boolean flag(String name) {
         return request.query().containsKey(name) && truth(query(name));
     }
 
-    /** Whether the path names a single object. */
-    boolean ofOne() {
-        return switch (verb) {
-            case "list", "watch", "deletecollection" -> false;
-            default -> !name.isEmpty();
-        };
-    }
-
     /** {@code resource/subresource}, as RBAC names it. */
-    String qualifiedResource() {
+    public String qualifiedResource() {
         return subresource.isEmpty() ? resource : resource + "/" + subresource;
     }
 }

@@ -20,7 +20,7 @@ public record Caller(String name, List<String> groups) {
     /** The group of all service accounts. */
     static final String SERVICE_ACCOUNTS = "system:serviceaccounts";
 
-    static final String SERVICE_ACCOUNT = "system:serviceaccount:";
+    private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     /** A user who may do everything. */
     public static final Caller ADMIN = new Caller("kubernetes-admin", List.of(MASTERS, AUTHENTICATED));

@@ -8,6 +8,7 @@ import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionReviews;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.apiserver.internal.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.apiserver;
 
+import io.operatorlib.testing.apiserver.internal.verbs.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

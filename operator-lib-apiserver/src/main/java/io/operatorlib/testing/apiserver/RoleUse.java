@@ -1,7 +1,9 @@
 package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.Rbac.Attributes;
+import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
+import io.operatorlib.testing.apiserver.internal.verbs.Rbac.Attributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

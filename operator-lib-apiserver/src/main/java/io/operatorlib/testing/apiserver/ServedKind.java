@@ -1,6 +1,7 @@
 package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.testing.apiserver.internal.kinds.ObjectVersions;
 import io.operatorlib.testing.apiserver.schema.KindRules;
 import java.util.List;
 import java.util.Optional;
@@ -42,15 +43,11 @@ public record ServedKind(
     }
 
     /** {@code Kind.group}, or the bare kind in the core group. */
-    String qualifiedKind() {
+    public String qualifiedKind() {
         return group.isEmpty() ? kind : kind + "." + group;
     }
 
     public boolean custom() {
         return definition.isPresent();
-    }
-
-    boolean has(String subresource) {
-        return subresources.contains(subresource);
     }
 }

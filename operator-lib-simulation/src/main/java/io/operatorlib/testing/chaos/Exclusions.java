@@ -1,6 +1,6 @@
 package io.operatorlib.testing.chaos;
 
-import io.operatorlib.testing.internal.Wildcard;
+import io.operatorlib.testing.internal.api.Wildcard;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

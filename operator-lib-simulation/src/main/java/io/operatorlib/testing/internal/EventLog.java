@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the last lines are kept, and formatted when they are read: most runs succeed, and nobody reads their log.
  */
-final class EventLog {
+public final class EventLog {
     /** Lines that are kept for the report of a failure: about three screens. */
     private static final int KEPT = 150;
 
@@ -61,7 +61,7 @@ final class EventLog {
     }
 
     /** A digest of a text. */
-    static long digest(String text) {
+    public static long digest(String text) {
         return ((long) text.length() << 32) ^ FNV_BASIS ^ Integer.toUnsignedLong(text.hashCode());
     }
 

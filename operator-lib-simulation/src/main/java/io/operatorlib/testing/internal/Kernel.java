@@ -111,12 +111,12 @@ public final class Kernel {
     }
 
     /** Records a fault, a crash, an exception or new external state: the operator may have to repeat its writes. */
-    void disturbed() {
+    public void disturbed() {
         disturbances++;
     }
 
     /** The number of faults, crashes and exceptions so far. */
-    long disturbances() {
+    public long disturbances() {
         return disturbances;
     }
 
@@ -242,7 +242,7 @@ public final class Kernel {
     }
 
     /** The virtual time after a duration, counted from now. */
-    long deadlineIn(Duration time) {
+    public long deadlineIn(Duration time) {
         return queue.deadlineIn(time);
     }
 

@@ -1,6 +1,6 @@
 /**
- * The simulation's internals, which can change with every version: the deterministic scheduler, the simulated network, and
- * the runs that inject one fault each.
+ * The simulation's internals, which can change with every version: the deterministic scheduler, and the runs that
+ * inject one fault each.
  */
 @NullMarked
 package io.operatorlib.testing.internal;

@@ -46,6 +46,7 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.internal.http",
                                     "io.operatorlib.internal.kube.config",
                                     "io.operatorlib.testing.apiserver.http",
+                                    "io.operatorlib.testing.apiserver.http.internal",
                                     "io.operatorlib.testing.cluster.process")
                             .anyMatch(type.getPackageName()::equals)
                     || List.of(

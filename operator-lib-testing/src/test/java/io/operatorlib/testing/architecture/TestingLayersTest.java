@@ -1,5 +1,6 @@
 package io.operatorlib.testing.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -13,22 +14,32 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The allowed dependencies between the packages of the test tools. */
 class TestingLayersTest {
     private static final String SIMULATION = "io.operatorlib.testing";
     private static final String SIMULATION_INTERNALS = "io.operatorlib.testing.internal..";
     private static final String CORE = "io.operatorlib.testing.apiserver";
+    private static final String CORE_INTERNALS = "io.operatorlib.testing.apiserver.internal..";
     private static final String HTTP = "io.operatorlib.testing.apiserver.http..";
     private static final String CLUSTER = "io.operatorlib.testing.cluster..";
     private static final String PROCESS = "io.operatorlib.testing.cluster.process..";
     private static final String CONTRACT = "io.operatorlib.testing.contract..";
+    private static final String[] SCHEMAS = {CORE + ".schema", CORE + ".internal.(schema|cel|custom|builtin)"};
 
     static List<ArchRule> rules() {
         return List.of(
                 independent(CORE, HTTP, CLUSTER, SIMULATION, CONTRACT)
                         .because("the core does not depend on its callers"),
-                independent("io.operatorlib.testing.apiserver.schema..", CORE, HTTP, CLUSTER, SIMULATION)
+                independent(CORE_INTERNALS, HTTP, CLUSTER, SIMULATION, CONTRACT)
+                        .because("the core does not depend on its callers"),
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(SCHEMAS)
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(CORE, CORE + ".internal.(kinds|store|verbs)", HTTP, CLUSTER, SIMULATION)
                         .because("a schema is checked without a server"),
                 independent(HTTP, CLUSTER, SIMULATION, CONTRACT).because("the HTTP layer serves only the core"),
                 independent(SIMULATION, HTTP, CLUSTER, CONTRACT).because("neither sockets nor processes are simulated"),
@@ -67,12 +78,15 @@ class TestingLayersTest {
         rule.check(ForbiddenCallsTest.CLASSES);
     }
 
-    @Test
-    void packagesHaveNoCycles() {
+    /** Public types may delegate to internal ones, which use them in turn; so each side is checked by itself. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void packagesHaveNoCycles(boolean internal) {
         slices().matching("io.operatorlib.testing.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(ForbiddenCallsTest.CLASSES);
+                .check(ForbiddenCallsTest.CLASSES.that(describe(
+                        "are on this side", type -> type.getPackageName().contains(".internal") == internal)));
     }
 
     @Test

@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The length of all Java files, and the layout of the sources of the library and its test tools. */
+/** The size of all Java files and packages, and the layout of the sources of the library and its test tools. */
 class TidinessTest {
     private static final List<Path> SOURCES = Stream.of(
                     "operator-lib", "operator-lib-apiserver", "operator-lib-simulation", "operator-lib-local-cluster")
@@ -23,6 +26,15 @@ class TidinessTest {
 
     /** The limit for every Java file of the repository, tests included: a longer file has more than one job. */
     private static final int MAX_LINES = 400;
+
+    /** The limit for every package, tests included: a newcomer reads the list of its files at a glance. */
+    private static final int MAX_FILES = 25;
+
+    /** Packages that exceed the limit with their public types alone. Moving a public type would break its users. */
+    private static final Set<Path> PUBLIC_API = Set.of(
+            Path.of("operator-lib/src/main/java/io/operatorlib"),
+            Path.of("operator-lib/src/main/java/io/operatorlib/crd"),
+            Path.of("operator-lib-simulation/src/main/java/io/operatorlib/testing"));
 
     /** Most files are shorter than this. */
     private static final int USUAL = 200;
@@ -71,6 +83,15 @@ class TidinessTest {
         assertThat(files.stream().filter(file -> lines(file).size() > MAX_LINES).map(ROOT::relativize))
                 .as("files with more than %d lines: split each by responsibility", MAX_LINES)
                 .isEmpty();
+    }
+
+    @Test
+    void noPackageOfAnyModuleHasTooManyFiles() {
+        Map<Path, Long> files = checkedInJavaFiles(ROOT)
+                .collect(Collectors.groupingBy(file -> ROOT.relativize(file.getParent()), Collectors.counting()));
+        assertThat(files.keySet().stream().filter(folder -> files.get(folder) > MAX_FILES))
+                .as("packages with more than %d files: split each by responsibility", MAX_FILES)
+                .containsExactlyInAnyOrderElementsOf(PUBLIC_API);
     }
 
     @Test

@@ -24,39 +24,40 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated API server, an operator of greetings, and a user: what the tests of this package have in common. */
-final class World implements AutoCloseable {
-    static final Kind<GreetingSpec, GreetingStatus> GREETING =
+public final class World implements AutoCloseable {
+    public static final Kind<GreetingSpec, GreetingStatus> GREETING =
             Kind.of("demo.operatorlib.io", "v1", "Greeting", GreetingSpec.class, GreetingStatus.class);
 
     /** The same kind, read by somebody who takes the text for a number. */
     static final Kind<StrictSpec, GreetingStatus> STRICT =
             Kind.of("demo.operatorlib.io", "v1", "Greeting", StrictSpec.class, GreetingStatus.class);
 
-    static final Duration SOON = Duration.ofSeconds(30);
+    public static final Duration SOON = Duration.ofSeconds(30);
 
     private static final String GREETINGS = "/apis/demo.operatorlib.io/v1/namespaces/default/greetings";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    record GreetingSpec(@Nullable String text, @Nullable List<String> pages) {
-        GreetingSpec {
+    public record GreetingSpec(
+            @Nullable String text, @Nullable List<String> pages) {
+        public GreetingSpec {
             pages = pages == null ? List.of() : List.copyOf(pages);
         }
     }
 
     record StrictSpec(int text) {}
 
-    record GreetingStatus(int pages) {}
+    public record GreetingStatus(int pages) {}
 
-    final Sim sim;
-    final ApiServer server;
-    final List<RunningOperator> running = new ArrayList<>();
+    public final Sim sim;
+    public final ApiServer server;
+    public final List<RunningOperator> running = new ArrayList<>();
     private final List<Scheduler> schedulers = new ArrayList<>();
 
-    World() {
+    public World() {
         this(1);
     }
 
-    World(long seed) {
+    public World(long seed) {
         sim = Sim.seeded(seed);
         server = ApiServer.create(sim.scheduler());
         post(
@@ -65,15 +66,15 @@ final class World implements AutoCloseable {
     }
 
     /** Starts the operator, with one controller. */
-    void start(Controller<?, ?> controller) {
+    public void start(Controller<?, ?> controller) {
         start(Operator.named("greeter").controller(controller));
     }
 
-    void start(Operator operator) {
+    public void start(Operator operator) {
         start(operator, ports -> ports.environment());
     }
 
-    void start(Operator operator, Function<SimPorts, OperatorEnvironment> with) {
+    public void start(Operator operator, Function<SimPorts, OperatorEnvironment> with) {
         sim.operator(() -> server.as(Caller.user("greeter", Caller.MASTERS)), ports -> {
             schedulers.add(ports.scheduler());
             running.add(operator.start(with.apply(ports)));
@@ -81,7 +82,7 @@ final class World implements AutoCloseable {
     }
 
     /** The time of the operator's newest incarnation. */
-    Scheduler schedulerOfOperator() {
+    public Scheduler schedulerOfOperator() {
         return schedulers.get(schedulers.size() - 1);
     }
 
@@ -103,42 +104,42 @@ final class World implements AutoCloseable {
         return JsonParser.parseString(text).getAsJsonObject();
     }
 
-    JsonObject post(String path, String body) {
+    public JsonObject post(String path, String body) {
         return send(Method.POST, path, "application/json", body);
     }
 
-    JsonObject patch(String path, String body) {
+    public JsonObject patch(String path, String body) {
         return send(Method.PATCH, path, "application/merge-patch+json", body);
     }
 
-    JsonObject greet(String name, String text) {
+    public JsonObject greet(String name, String text) {
         return post(
                 GREETINGS,
                 "{'apiVersion':'demo.operatorlib.io/v1','kind':'Greeting','metadata':{'name':'" + name
                         + "'},'spec':{'text':'" + text + "'}}");
     }
 
-    void patchGreeting(String name, String body) {
+    public void patchGreeting(String name, String body) {
         patch(GREETINGS + "/" + name, body);
     }
 
-    void patchStatus(String name, String body) {
+    public void patchStatus(String name, String body) {
         patch(GREETINGS + "/" + name + "/status", body);
     }
 
-    void deleteGreeting(String name) {
+    public void deleteGreeting(String name) {
         delete(GREETINGS + "/" + name);
     }
 
-    void deleteMap(String name) {
+    public void deleteMap(String name) {
         delete(MAPS + "/" + name);
     }
 
-    void delete(String path) {
+    public void delete(String path) {
         send(Method.DELETE, path, "", "");
     }
 
-    void patchMap(String name, String body) {
+    public void patchMap(String name, String body) {
         patch(MAPS + "/" + name, body);
     }
 
@@ -146,25 +147,25 @@ final class World implements AutoCloseable {
         patch("/api/v1/namespaces/default/pods/" + name + "/status", body);
     }
 
-    Optional<JsonObject> find(String path) {
+    public Optional<JsonObject> find(String path) {
         var response = server.as(Caller.ADMIN).send(ApiRequest.of(Method.GET, path));
         String text = response.text();
         return response.ok() ? Optional.of(JsonParser.parseString(text).getAsJsonObject()) : Optional.empty();
     }
 
-    Optional<JsonObject> greeting(String name) {
+    public Optional<JsonObject> greeting(String name) {
         return find(GREETINGS + "/" + name);
     }
 
-    Optional<JsonObject> map(String name) {
+    public Optional<JsonObject> map(String name) {
         return find(MAPS + "/" + name);
     }
 
-    List<JsonObject> maps() {
+    public List<JsonObject> maps() {
         return items(MAPS);
     }
 
-    List<JsonObject> items(String path) {
+    public List<JsonObject> items(String path) {
         var items = new ArrayList<JsonObject>();
         find(path).orElseThrow().getAsJsonArray("items").forEach(item -> items.add(item.getAsJsonObject()));
         return items;
@@ -178,7 +179,7 @@ final class World implements AutoCloseable {
                 .orElse("");
     }
 
-    Optional<JsonObject> conditionObject(String name, String type) {
+    public Optional<JsonObject> conditionObject(String name, String type) {
         var status =
                 greeting(name).map(object -> object.getAsJsonObject("status")).orElse(null);
         if (status == null || !status.has("conditions")) {
@@ -194,7 +195,7 @@ final class World implements AutoCloseable {
     }
 
     /** Lets the operator work until the greeting is reconciled, and then until it is at rest. */
-    void settle(String name) {
+    public void settle(String name) {
         sim.eventually(
                 SOON,
                 name + " is reconciled",

@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver.http;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.http.internal.PodSessions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver.http;
 import com.google.gson.JsonObject;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

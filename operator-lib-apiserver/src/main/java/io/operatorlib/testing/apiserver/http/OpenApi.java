@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
 import io.operatorlib.testing.apiserver.schema.OpenApiSchemas;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

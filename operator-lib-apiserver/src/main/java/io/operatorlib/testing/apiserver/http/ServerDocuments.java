@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.operatorlib.testing.apiserver.http;
 
+import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
+import io.operatorlib.testing.apiserver.http.internal.WatchReplies;
+import io.operatorlib.testing.apiserver.http.internal.WebSocket;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,6 +1,9 @@
 package io.operatorlib.testing.apiserver.schema;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.testing.apiserver.internal.builtin.BuiltInRules;
+import io.operatorlib.testing.apiserver.internal.custom.CustomRules;
+import io.operatorlib.testing.apiserver.internal.schema.ModelSchemas;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

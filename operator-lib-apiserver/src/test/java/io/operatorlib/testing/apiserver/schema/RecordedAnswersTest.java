@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.schema.Go;
+import io.operatorlib.testing.apiserver.internal.schema.ModelDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +168,7 @@ final class RecordedAnswersTest {
         JsonObject metadata = Json.object(object, "metadata");
         List.of("uid", "resourceVersion", "creationTimestamp", "generation", "annotations", "finalizers")
                 .forEach(metadata::remove);
-        if (Json.text(object, "kind").equals("CustomResourceDefinition")) {
+        if (Json.string(object, "kind").equals("CustomResourceDefinition")) {
             object.remove("status");
         }
         JsonObject spec = Json.object(object, "spec");

@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
-import io.operatorlib.testing.internal.Wildcard;
+import io.operatorlib.testing.internal.api.Wildcard;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,80 @@
+package io.operatorlib.testing.apiserver.internal.verbs;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.Meta;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.random.RandomGenerator;
+
+/** Generates the metadata of new objects: names, UIDs and times. */
+final class Identities {
+    /** The characters of Kubernetes' generated names: no vowels, and none that look alike. */
+    private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
+
+    private static final int SUFFIX = 5;
+    private static final int LONGEST_BASE = 63 - SUFFIX;
+
+    private final Scheduler scheduler;
+
+    Identities(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    /** Sets a name generated from {@code generateName}. */
+    JsonObject named(JsonObject object) {
+        String base = Json.string(Meta.of(object), "generateName");
+        return Meta.with(object, "name", base.substring(0, Math.min(base.length(), LONGEST_BASE)) + suffix());
+    }
+
+    private String suffix() {
+        var suffix = new StringBuilder();
+        for (int i = 0; i < SUFFIX; i++) {
+            suffix.append(LETTERS.charAt(scheduler.random().nextInt(LETTERS.length())));
+        }
+        return suffix.toString();
+    }
+
+    /** Sets the initial metadata, whatever the client sent there. */
+    JsonObject begin(ServedKind kind, JsonObject sent) {
+        if (!Meta.resourceVersion(sent).isEmpty() && !Meta.resourceVersion(sent).equals("0")) {
+            throw ApiError.unforeseen("resourceVersion should not be set on objects to be created");
+        }
+        JsonObject meta = Json.shallow(Meta.of(sent));
+        for (String name :
+                new String[] {"resourceVersion", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds"}) {
+            meta.remove(name);
+        }
+        meta.addProperty("uid", uid());
+        meta.addProperty("creationTimestamp", now());
+        if (Strategies.countsGenerations(kind)) {
+            meta.addProperty("generation", 1);
+        }
+        return Json.with(sent, "metadata", meta);
+    }
+
+    /** A random UUID. */
+    String uid() {
+        RandomGenerator random = scheduler.random();
+        long high = (random.nextLong() & ~0xf000L) | 0x4000L;
+        long low = (random.nextLong() & ~(3L << 62)) | (1L << 63);
+        return new java.util.UUID(high, low).toString();
+    }
+
+    /** The current time in the format of metadata. */
+    String now() {
+        return in(Duration.ZERO);
+    }
+
+    String in(Duration time) {
+        return text(scheduler.now().plus(time));
+    }
+
+    static String text(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,179 @@
+package io.operatorlib.testing.internal.api;
+
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.internal.Kernel;
+import io.operatorlib.testing.internal.ProcessRun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The simulated network between one program and the API server, with the faults that are active in it. */
+public final class Network {
+    /** How long a client waits before it gives up a connection to a server that it cannot reach: a usual timeout. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long a write takes: a real API server needs a few milliseconds. */
+    private static final Duration ROUND_TRIP = Duration.ofMillis(5);
+
+    private final Kernel kernel;
+    private final Optional<Network> shared;
+    private final List<ApiFault> own = new ArrayList<>();
+
+    /** A network of one program. */
+    public Network(Kernel kernel) {
+        this(kernel, Optional.empty());
+    }
+
+    /** A network of one program, in which the faults of another one are active, too. */
+    public Network(Kernel kernel, Network shared) {
+        this(kernel, Optional.of(shared));
+    }
+
+    private Network(Kernel kernel, Optional<Network> shared) {
+        this.kernel = kernel;
+        this.shared = shared;
+    }
+
+    private List<ApiFault> faults() {
+        if (shared.isEmpty()) {
+            return own;
+        }
+        var all = new ArrayList<>(shared.get().own);
+        all.addAll(own);
+        return all;
+    }
+
+    /** Starts a fault. */
+    public void add(ApiFault fault) {
+        kernel.log("fault begins: " + fault, 0);
+        kernel.disturbed();
+        own.add(fault);
+    }
+
+    /** Ends a fault. */
+    public void remove(ApiFault fault) {
+        if (own.remove(fault)) {
+            kernel.log("fault ends: " + fault, 0);
+            kernel.disturbed();
+        }
+    }
+
+    /**
+     * Transports a request: it arrives, is delayed, is refused or is lost.
+     *
+     * @param end the virtual time of its deadline
+     * @return the response to a refused request
+     * @throws KubeApi.NoReplyException if it is lost
+     */
+    Optional<ApiResponse> send(ProcessRun caller, ApiRequest request, long end) {
+        for (var fault : List.copyOf(faults())) {
+            if (fault instanceof ApiFault.Delay delay) {
+                pauseOrLose(caller, delay.time(), end);
+            } else if (fault instanceof ApiFault.Refuse refuse && refuse.which().test(request)) {
+                return Optional.of(refuse.response());
+            } else if (fault instanceof ApiFault.Partition) {
+                pauseOrLose(caller, CONNECT_TIMEOUT, end);
+                throw new KubeApi.NoReplyException("no route to the API server");
+            } else if (fault instanceof ApiFault.Down) {
+                throw new KubeApi.NoReplyException("connection refused");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Transports a reply: it arrives, is delayed or is lost.
+     *
+     * @throws KubeApi.NoReplyException if it is lost
+     */
+    void reply(ProcessRun caller, long end) {
+        for (var fault : List.copyOf(faults())) {
+            if (fault instanceof ApiFault.SlowReplies slow) {
+                pauseOrLose(caller, slow.time(), end);
+            } else if (fault instanceof ApiFault.Partition) {
+                pauseOrLose(caller, CONNECT_TIMEOUT, end);
+                throw new KubeApi.NoReplyException("the reply was lost");
+            } else if (fault instanceof ApiFault.Down) {
+                throw new KubeApi.NoReplyException("the connection was closed");
+            }
+        }
+    }
+
+    /** Lets a reply take its time. Without this, time would stand still between the reconciles of an operator. */
+    void travel(ProcessRun caller, long end) {
+        pauseOrLose(caller, ROUND_TRIP, end);
+    }
+
+    private void pauseOrLose(ProcessRun caller, Duration time, long end) {
+        Duration left = Duration.ofNanos(Math.max(0, end - kernel.nanos()));
+        if (left.compareTo(time) < 0) {
+            pause(caller, left);
+            throw new KubeApi.NoReplyException("no reply in time");
+        }
+        pause(caller, time);
+    }
+
+    /** Whether watches end now. */
+    boolean watchesEnd() {
+        return faults().stream()
+                .anyMatch(fault -> fault instanceof ApiFault.CutWatches
+                        || fault instanceof ApiFault.Partition
+                        || fault instanceof ApiFault.Down);
+    }
+
+    /** What a gateway returns instead of the server's response to a request that the server has carried out. */
+    Optional<ApiResponse> replacement(ApiRequest request) {
+        return faults().stream()
+                .filter(fault -> fault instanceof ApiFault.GatewayTimeouts late
+                        && late.which().test(request))
+                .findFirst()
+                .map(fault ->
+                        ErrorStatus.response(504, "Timeout", "request did not complete within requested timeout"));
+    }
+
+    /** Whether the server's response to a request is lost. */
+    boolean loses(ApiRequest request) {
+        return faults().stream()
+                .anyMatch(fault -> fault instanceof ApiFault.LoseReplies lose
+                        && lose.which().test(request));
+    }
+
+    /** Whether nothing comes through watches now. */
+    boolean watchesAreFrozen() {
+        return skipsEvents() || faults().stream().anyMatch(fault -> fault instanceof ApiFault.FreezeWatches);
+    }
+
+    /** Whether the open watches never deliver the events of now. */
+    boolean skipsEvents() {
+        return faults().stream().anyMatch(fault -> fault instanceof ApiFault.SkipEvents);
+    }
+
+    /** The revision at which a stale API server is; empty if it is up to date. */
+    OptionalLong oldRevision() {
+        return faults().stream()
+                .filter(fault -> fault instanceof ApiFault.OldView)
+                .mapToLong(fault -> ((ApiFault.OldView) fault).revision())
+                .min();
+    }
+
+    /** The delay of watch events. */
+    Duration lag() {
+        return faults().stream()
+                .map(fault -> fault instanceof ApiFault.LagWatches lag ? lag.time() : Duration.ZERO)
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static void pause(ProcessRun caller, Duration time) {
+        try {
+            caller.scheduler().sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KubeApi.NoReplyException("interrupted while waiting for a reply", e);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.operatorlib.testing.internal.api;
+
+import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.BlindSpot;
+import io.operatorlib.testing.Crashed;
+import io.operatorlib.testing.internal.Kernel;
+import io.operatorlib.testing.internal.ProcessRun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The watch events that an operator gets over all its incarnations, in order, and the one that it misses. */
+public final class WatchEventLog {
+    /** How long an event is delayed: longer than an operator's back-offs, shorter than the silence that ends a watch. */
+    static final Duration DELAY = Duration.ofSeconds(45);
+
+    private final Kernel kernel;
+    private final Network network;
+    private final Optional<BlindSpot> missed;
+    private final RepeatedEffects repeated;
+    private final List<String> seen = new ArrayList<>();
+    private OptionalLong oldRevision = OptionalLong.empty();
+    private int before;
+    private int last = Integer.MAX_VALUE;
+    private boolean quiet;
+
+    /**
+     * No events yet.
+     *
+     * @param missed the event that the operator misses, if any
+     * @param repeated learns each event
+     */
+    public WatchEventLog(Kernel kernel, Network network, Optional<BlindSpot> missed, RepeatedEffects repeated) {
+        this.repeated = repeated;
+        this.kernel = kernel;
+        this.network = network;
+        this.missed = missed;
+    }
+
+    /** The events so far, in order. */
+    public List<String> seen() {
+        return List.copyOf(seen);
+    }
+
+    /** Excludes the events so far from the events that can be missed. */
+    public void beginHere() {
+        before = seen.size();
+    }
+
+    /**
+     * Runs something during which no event is missed. So an operator is not restarted while it must have no effect: it would
+     * report its state anew.
+     */
+    public void missNothingDuring(Runnable run) {
+        quiet = true;
+        run.run();
+        quiet = false;
+    }
+
+    /** Excludes the events from now on from the events that can be missed. */
+    public void endHere() {
+        last = seen.size();
+    }
+
+    /** The events up to the last one that can be missed. */
+    public List<String> untilEnd() {
+        return seen.stream().limit(last).toList();
+    }
+
+    /** The number of excluded events at the beginning. */
+    public int before() {
+        return before;
+    }
+
+    /**
+     * Counts an event that an incarnation is about to get, and crashes the incarnation if it is to restart here.
+     *
+     * @return how the operator misses the event, if it does
+     */
+    Optional<BlindSpot.Way> count(ProcessRun receiver, WatchEvent event) {
+        seen.add(event.toString());
+        repeated.heard(event);
+        if (missed.isEmpty() || quiet) {
+            return Optional.empty();
+        }
+        var point = missed.get();
+        boolean here = point.number() == seen.size();
+        if (here && restarts(point)) {
+            oldRevision = event.revision().isPresent()
+                    ? OptionalLong.of(event.revision().getAsLong() - 1)
+                    : OptionalLong.empty();
+        }
+        if (restarts(point) && point.restart() == seen.size() && oldRevision.isPresent()) {
+            restart(receiver, new ApiFault.OldView(oldRevision.getAsLong()));
+        }
+        return here && !restarts(point) ? Optional.of(point.way()) : Optional.empty();
+    }
+
+    private static boolean restarts(BlindSpot point) {
+        return point.way() == BlindSpot.Way.STALE_SOON || point.way() == BlindSpot.Way.STALE_LATER;
+    }
+
+    private void restart(ProcessRun receiver, ApiFault old) {
+        network.add(old);
+        kernel.fork(kernel.driver().incarnation, "the API server catches up", () -> {
+            try {
+                kernel.driver().incarnation.scheduler().sleep(DELAY);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException("this thread is never interrupted", e);
+            }
+            network.remove(old);
+        });
+        receiver.crash();
+        throw new Crashed(receiver.name());
+    }
+}

@@ -27,6 +27,10 @@ class TutorialIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final boolean NEWCOMER = Boolean.getBoolean("operatorlib.newcomer");
 
+    /** Maven 3.8 uses sun.misc.Unsafe, of which Java 24 and later complain in the output of each command. */
+    private static final String MAVEN_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+            + " -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow";
+
     private static final List<String> LEFT_OUT = new CopyOnWriteArrayList<>();
 
     @AfterAll
@@ -37,7 +41,7 @@ class TutorialIT {
     @Test
     void yourFirstOperator(@TempDir Path place) throws Exception {
         Path settings = Files.createDirectories(place.resolve("home/.m2")).resolve("settings.xml");
-        String maven = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.home=" + place.resolve("home");
+        String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
         if (NEWCOMER) {
             Path clone = place.resolve("clone");
             var git = List.of("git", "clone", "-q", ROOT.toString(), clone.toString());

@@ -197,7 +197,6 @@ public final class WebhookServer implements WebhookListener {
             exchange.getResponseHeaders().set("Retry-After", "1");
             exchange.getResponseHeaders().set("Connection", "close");
             reply(exchange, 503, "text/plain", "busy, or the request arrives too slowly\n");
-            exchange.getResponseBody().flush();
         } catch (IOException e) {
             return; // the client has gone
         }
@@ -208,6 +207,8 @@ public final class WebhookServer implements WebhookListener {
         exchange.getResponseHeaders().set("Content-Type", type);
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
+        // JDK 25 buffers the reply, and closing the exchange first waits for the rest of the request
+        exchange.getResponseBody().flush();
     }
 
     @Override

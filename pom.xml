@@ -21,9 +21,9 @@
     <module>operator-lib-spring-boot-test</module>
     <module>operator-lib-simulation</module>
     <module>operator-lib-local-cluster</module>
+    <module>etcd-operator</module>
     <module>operator-lib-testing</module>
     <module>crash-test</module>
-    <module>etcd-operator</module>
     <module>etcd-quickstart</module>
     <module>postgres-operator-sketch</module>
     <module>operator-archetype</module>
@@ -197,7 +197,8 @@
           <configuration>
             <skipITs>${skipTests}</skipITs>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{argLine} ${unsafe.allowed} -Dsun.net.httpserver.nodelay=true</argLine>
+            <!-- these tests wait for other programs, and end before the optimizing compiler pays off -->
+            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -48,6 +48,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- only so that it is built first: the tutorial of the etcd operator runs it -->
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>etcd-operator</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib-bom</artifactId>
@@ -132,7 +146,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${unsafe.allowed} -Dsun.net.httpserver.nodelay=true -XX:TieredStopAtLevel=1</argLine>
           <properties>
             <configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters>
           </properties>

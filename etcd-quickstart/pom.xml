@@ -54,10 +54,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- they wait for other programs, and end before the second compiler's work pays -->
-          <argLine>@{argLine} ${unsafe.allowed} -Dsun.net.httpserver.nodelay=true -XX:TieredStopAtLevel=1</argLine>
-        </configuration>
         <executions>
           <execution>
             <id>end-to-end</id>

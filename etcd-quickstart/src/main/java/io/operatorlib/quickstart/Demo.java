@@ -17,7 +17,7 @@ public final class Demo {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
 
     /** The minimum number of writes before and during each disruption. */
-    private static final int WRITES = 200;
+    private static final int WRITES = 100;
 
     private final EtcdAdmin admin;
     private final List<String> versions;
@@ -111,7 +111,7 @@ public final class Demo {
 
     Writes resize() throws Exception {
         teller.chapter("Resize under load: 3 → 5 → 3, with an application that writes all the time");
-        try (var writer = LoadWriter.start("resize/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("resize/", () -> admin.endpoints(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,
@@ -133,7 +133,7 @@ public final class Demo {
             return;
         }
         teller.chapter("Upgrade under load: " + versions.get(0) + " → " + newest() + ", by an edit of spec.version");
-        try (var writer = LoadWriter.start("upgrade/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("upgrade/", () -> admin.endpoints(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,
@@ -176,7 +176,7 @@ public final class Demo {
         int replicas = admin.operatorReplicas();
         admin.scaleOperator(0);
         teller.step("it is gone", STEP_LIMIT, this::operator, () -> admin.operatorPods() == 0);
-        try (var writer = LoadWriter.start("away/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("away/", () -> admin.endpoints(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,

@@ -17,22 +17,27 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * An application that writes to an etcd cluster without a pause: one key after another, each at one endpoint after another until
- * one of them acknowledges the write. It counts the acknowledged writes and records the longest gap between two of them.
+ * An application that writes to an etcd cluster: one key after another, each at one endpoint after another until one of them
+ * acknowledges the write. It counts the acknowledged writes and records the longest gap between two of them.
  */
 public final class LoadWriter implements AutoCloseable {
     /** The time limit of one endpoint, after which the next one is tried. */
     public static final Duration TRY = Duration.ofMillis(400);
+
+    /** Between the writes of a paced writer. Without it, the writer and etcd keep a processor busy. */
+    private static final Duration PAUSE = Duration.ofMillis(15);
 
     private static final int PAGE = 10_000;
 
     private final String prefix;
     private final Supplier<List<String>> endpoints;
     private final Function<String, Client> connection;
+    private final Duration pause;
     private final Map<String, Client> clients = new HashMap<>();
     private final Thread thread;
     private volatile boolean stopped;
@@ -64,7 +69,9 @@ public final class LoadWriter implements AutoCloseable {
         }
     }
 
-    private LoadWriter(String prefix, Supplier<List<String>> endpoints, Function<String, Client> connection) {
+    private LoadWriter(
+            String prefix, Supplier<List<String>> endpoints, Function<String, Client> connection, Duration pause) {
+        this.pause = pause;
         this.prefix = prefix;
         this.endpoints = endpoints;
         this.connection = connection;
@@ -73,7 +80,7 @@ public final class LoadWriter implements AutoCloseable {
     }
 
     /**
-     * Starts writing.
+     * Starts writing without a pause.
      *
      * @param prefix of all keys
      * @param endpoints returns the client URLs of the current members; called before each write
@@ -85,9 +92,21 @@ public final class LoadWriter implements AutoCloseable {
     /** @param connection makes the client for a URL */
     public static LoadWriter start(
             String prefix, Supplier<List<String>> endpoints, Function<String, Client> connection) {
-        var writer = new LoadWriter(prefix, endpoints, connection);
-        writer.thread.start();
-        return writer;
+        return new LoadWriter(prefix, endpoints, connection, Duration.ZERO).started();
+    }
+
+    /** Starts writing with a short pause after each try. The pause after an acknowledged write is no gap. */
+    static LoadWriter paced(String prefix, Supplier<List<String>> endpoints) {
+        return paced(prefix, endpoints, MemberAccess::client);
+    }
+
+    static LoadWriter paced(String prefix, Supplier<List<String>> endpoints, Function<String, Client> connection) {
+        return new LoadWriter(prefix, endpoints, connection, PAUSE).started();
+    }
+
+    private LoadWriter started() {
+        thread.start();
+        return this;
     }
 
     /** The number of acknowledged writes. */
@@ -135,7 +154,7 @@ public final class LoadWriter implements AutoCloseable {
         var tries = new TreeMap<String, Integer>();
         var acknowledgement = new CompletableFuture<PutResponse>();
         int turn = 0;
-        for (long number = 0; !stopped; ) {
+        for (long number = 0; !stopped; LockSupport.parkNanos(pause.toNanos())) {
             long asked = System.nanoTime();
             var urls = endpoints.get();
             asking += System.nanoTime() - asked;
@@ -153,12 +172,12 @@ public final class LoadWriter implements AutoCloseable {
                             Duration.ofNanos(asking),
                             Collections.unmodifiableMap(new TreeMap<>(tries)));
                 }
-                last = now;
                 asking = 0;
                 tries.clear();
                 acknowledgement = new CompletableFuture<>();
                 number++;
                 acknowledged = number;
+                last = now + pause.toNanos();
             } else {
                 tries.merge(url + " " + refusal, 1, Integer::sum);
                 failedTries.incrementAndGet();

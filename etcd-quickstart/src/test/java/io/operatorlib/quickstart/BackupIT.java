@@ -50,7 +50,7 @@ class BackupIT {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd()));
         Await.until("three healthy voters", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var backup = new BackupAndRestore(admin, "db", shared.newestEtcd());
-        try (var writer = LoadWriter.start("before/", () -> admin.endpoints("db"))) {
+        try (var writer = LoadWriter.paced("before/", () -> admin.endpoints("db"))) {
             Await.until("the application writes", () -> writer.acknowledged() > 100);
             backup.backUp();
             Await.until("the snapshot is verified", backup::isVerified, backup::progress);

@@ -71,6 +71,7 @@ class StorageIT {
         db.awaitReplaced(broken);
         Await.until("its claim is deleted", () -> !db.claims().containsKey(broken.name()), db::claims);
         db.writeLog.assertCompleteOnEveryMember();
+        db.admin.delete("db");
     }
 
     @Test

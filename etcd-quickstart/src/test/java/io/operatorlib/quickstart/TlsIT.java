@@ -70,7 +70,7 @@ class TlsIT {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var members = admin.members("db");
-        var writer = LoadWriter.start("load/", () -> admin.endpoints("db"), this::client);
+        var writer = LoadWriter.paced("load/", () -> admin.endpoints("db"), this::client);
         Await.until("an application writes", () -> writer.acknowledged() > 100);
         writer.forgetGaps();
         for (String clients : new String[] {"{\"clients\":\"Optional\"}", "{\"clients\":\"Required\"}", "null"}) {
@@ -87,6 +87,7 @@ class TlsIT {
         }
         assertThat(writer.stopAndCountLost()).isZero();
         assertThat(admin.members("db")).isEqualTo(members);
+        admin.delete("db");
     }
 
     /** All members restart one after the other to trust another authority, and get certificates from it. */

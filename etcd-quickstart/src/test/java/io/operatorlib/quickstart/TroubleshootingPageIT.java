@@ -75,7 +75,7 @@ class TroubleshootingPageIT {
     /** Starts a client that writes to {@code db}, and stops it before most members are deleted. */
     private void writes(String command) throws InterruptedException {
         if (command.contains("SpecAccepted=false")) {
-            var started = LoadWriter.start("page/", () -> admin.endpoints("db"));
+            var started = LoadWriter.paced("page/", () -> admin.endpoints("db"));
             Await.until("it writes", () -> started.acknowledged() > 20);
             started.forgetGaps();
             writer = started;

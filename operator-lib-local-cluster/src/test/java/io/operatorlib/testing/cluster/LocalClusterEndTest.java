@@ -42,6 +42,7 @@ class LocalClusterEndTest {
     private static Process program(Path folder, String mark) throws Exception {
         Process program = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-Doperatorlib.log=OFF",
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -70,6 +70,7 @@ class OperatorProcessTest {
     private Process start(String kubeconfig) throws IOException {
         var builder = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-Doperatorlib.log=INFO",
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -166,6 +166,7 @@ class StartTrapsTest {
     private String run(List<String> options, String whose) throws IOException, InterruptedException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Follower.class.getName()));
         command.addAll(List.of(whose, "http://127.0.0.1:" + server.getAddress().getPort()));

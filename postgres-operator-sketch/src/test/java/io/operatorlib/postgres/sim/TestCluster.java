@@ -334,19 +334,25 @@ final class TestCluster {
 
     boolean isWhole() {
         var primary = world.primary();
-        return primary.isPresent()
-                && (preferred.isEmpty() || primary.get().name.equals(preferred) || !names().contains(preferred))
-                && names().size() == desired
+        if (primary.isEmpty() || !reportsAllServing()) {
+            return false; // before the pods are listed, because this is evaluated after every change
+        }
+        var names = names();
+        return (preferred.isEmpty() || primary.get().name.equals(preferred) || !names.contains(preferred))
+                && names.size() == desired
                 && isRolledOut()
                 && world.servers().stream()
-                        .filter(server -> names().contains(server.name))
-                        .allMatch(server -> parameters.equals(server.parameters()))
-                && cluster.get(CLUSTERS + "/" + NAME)
-                        .filter(found -> SimCluster.holds(found, "Ready") && SimCluster.holds(found, "Reconciled"))
-                        .map(found -> found.getAsJsonObject("status"))
-                        .filter(status -> status.get("phase").getAsString().equals("AllServing")
-                                && status.get("ready").getAsInt() == desired)
-                        .isPresent();
+                        .filter(server -> names.contains(server.name))
+                        .allMatch(server -> parameters.equals(server.parameters()));
+    }
+
+    private boolean reportsAllServing() {
+        return cluster.get(CLUSTERS + "/" + NAME)
+                .filter(found -> SimCluster.holds(found, "Ready") && SimCluster.holds(found, "Reconciled"))
+                .map(found -> found.getAsJsonObject("status"))
+                .filter(status -> status.get("phase").getAsString().equals("AllServing")
+                        && status.get("ready").getAsInt() == desired)
+                .isPresent();
     }
 
     private Set<String> names() {

@@ -83,6 +83,7 @@ class OperatorProcessTest {
         https.writeKubeconfig(kubeconfig);
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-Doperatorlib.log=INFO",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -46,8 +46,15 @@ final class RolloutTest {
             kinds.add(unit(MemberState.VOTER_SERVING, template, template.release(), false, false));
             kinds.add(unit(MemberState.VOTER_SILENT, template, Optional.empty(), false, false));
             kinds.add(unit(MemberState.VOTER_SILENT, template, Optional.empty(), false, true));
+            kinds.add(beforeItsRestart(template));
         }
         return kinds;
+    }
+
+    /** A member whose image was changed in place, and that still serves with its former release. */
+    private static Unit beforeItsRestart(MemberTemplate template) {
+        var member = new Member("m", 1, MemberState.VOTER_SERVING, false);
+        return new Unit(member, template, EtcdRelease.parse("3.5.30"), false, true, true, false);
     }
 
     private static Unit unit(
@@ -125,7 +132,9 @@ final class RolloutTest {
 
     private static void check(List<Unit> units, boolean persistent, int minor, Rollout.Step step) {
         boolean settled = units.stream().allMatch(unit -> unit.ready() && (behind(unit) || runsItsRelease(unit)));
-        if (step instanceof Rollout.Done) {
+        if (units.stream().anyMatch(Unit::awaitsRestart) && !(step instanceof Rollout.Done)) {
+            must(units, step, "nothing changes while the kubelet restarts a member", step instanceof Rollout.Wait);
+        } else if (step instanceof Rollout.Done) {
             must(units, step, "all members match", units.stream().noneMatch(RolloutTest::behind) && minor == 6);
         } else if (step instanceof Rollout.MoveLeader move) {
             var heir = units.get((int) move.to().id() - 1);

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.apiserver;
 
+import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,8 +21,6 @@ public record Caller(String name, List<String> groups) {
     /** The group of all service accounts. */
     static final String SERVICE_ACCOUNTS = "system:serviceaccounts";
 
-    private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
-
     /** A user who may do everything. */
     public static final Caller ADMIN = new Caller("kubernetes-admin", List.of(MASTERS, AUTHENTICATED));
 
@@ -40,6 +39,6 @@ public record Caller(String name, List<String> groups) {
 
     /** A service account, with the groups that Kubernetes gives it. */
     public static Caller serviceAccount(String namespace, String name) {
-        return user(SERVICE_ACCOUNT + namespace + ":" + name, SERVICE_ACCOUNTS, "system:serviceaccounts:" + namespace);
+        return user(Rbac.serviceAccountName(namespace, name), SERVICE_ACCOUNTS, "system:serviceaccounts:" + namespace);
     }
 }

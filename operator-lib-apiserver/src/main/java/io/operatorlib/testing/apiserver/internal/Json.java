@@ -117,11 +117,7 @@ public final class Json {
 
     /** The object at a path of member names, otherwise an empty object that must not be modified. */
     public static JsonObject object(@Nullable JsonElement in, String... path) {
-        JsonElement at = in;
-        for (String name : path) {
-            at = at instanceof JsonObject object ? object.get(name) : null;
-        }
-        return at instanceof JsonObject object ? object : new JsonObject();
+        return at(in, List.of(path)) instanceof JsonObject object ? object : new JsonObject();
     }
 
     /** The member if it is a list, otherwise an empty list that must not be modified. */
@@ -231,7 +227,7 @@ public final class Json {
     }
 
     /** The value at a path of member names; null if there is none. */
-    public static @Nullable JsonElement at(JsonElement from, List<String> path) {
+    public static @Nullable JsonElement at(@Nullable JsonElement from, List<String> path) {
         JsonElement at = from;
         for (String name : path) {
             at = at instanceof JsonObject object ? object.get(name) : null;

@@ -121,7 +121,9 @@ final class RequestThreads implements Executor, AutoCloseable {
     HttpHandler limited(HttpHandler handler) {
         return exchange -> {
             if (limit(LONGEST_REPLY, () -> {})) {
-                handler.handle(exchange);
+                try (exchange) {
+                    handler.handle(exchange);
+                }
             }
         };
     }

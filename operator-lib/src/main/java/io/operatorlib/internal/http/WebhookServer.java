@@ -1,5 +1,7 @@
 package io.operatorlib.internal.http;
 
+import static io.operatorlib.internal.http.Replies.reply;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
@@ -200,15 +202,6 @@ public final class WebhookServer implements WebhookListener {
         } catch (IOException e) {
             return; // the client has gone
         }
-    }
-
-    private static void reply(HttpExchange exchange, int status, String type, String text) throws IOException {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", type);
-        exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-        exchange.getResponseBody().write(body);
-        // JDK 25 buffers the reply, and closing the exchange first waits for the rest of the request
-        exchange.getResponseBody().flush();
     }
 
     @Override

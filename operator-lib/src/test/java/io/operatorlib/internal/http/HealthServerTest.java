@@ -139,6 +139,18 @@ class HealthServerTest {
         }
     }
 
+    @Test
+    void theReplyDoesNotWaitForTheBodyOfTheRequest() throws IOException {
+        try (var socket =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream()
+                    .write("GET /metrics HTTP/1.1\r\nContent-Length: 1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            var reply = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+            assertThat(reply.lines().anyMatch("a_metric 1"::equals)).isTrue();
+        }
+    }
+
     private static int debug(String from, String to, int port) throws IOException {
         try (var socket = new Socket()) {
             socket.bind(new InetSocketAddress(from, 0));

@@ -45,6 +45,31 @@ public final class CrashPoints {
                         .enumerate("effects", CrashPoint.Moment.values().length, CrashPoints::points);
     }
 
+    /**
+     * Injects one fault at every n-th effect, and takes the three ways in turn: a third of the runs of {@link #of(String, long,
+     * int, Scenario)}, at the same effects. With {@code -Doperatorlib.sim.every} it uses all three ways.
+     *
+     * @param name the scenario's name in the report and in replay commands
+     */
+    public static FaultReport sample(String name, long seed, int every, Scenario scenario) {
+        if (InjectionRuns.isSelectedByProperty() || Integer.getInteger(PAIRS, 0) > 0) {
+            return of(name, seed, every, scenario);
+        }
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+                .enumerate("effects", CrashPoint.Moment.values().length, faultFree -> oneWayEach(faultFree, every));
+    }
+
+    /** Begins with the second way, because a crash before the first effect leaves nothing half done. */
+    private static InjectionRuns.Moments oneWayEach(Sim faultFree, int every) {
+        var all = points(faultFree);
+        int ways = CrashPoint.Moment.values().length;
+        var chosen = new ArrayList<InjectionPoint>();
+        for (int effect = 0, turn = 1; effect * ways < all.points().size(); effect += every, turn++) {
+            chosen.add(all.points().get(effect * ways + turn % ways));
+        }
+        return new InjectionRuns.Moments(all.all(), all.before(), chosen);
+    }
+
     /** Injects faults at every n-th effect, each together with a second one at each of the following effects. */
     static HarmTable pairsOf(String name, long seed, int every, int following, Scenario scenario) {
         int moments = CrashPoint.Moment.values().length;

@@ -2,11 +2,13 @@ package io.operatorlib.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.internal.InjectionRuns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,26 @@ class CrashPointsTest {
         // the fault-free run and four lost replies leave one incarnation, eight crashes make a second
         assertThat(counted).filteredOn(lives -> lives == 1).hasSize(5);
         assertThat(counted).filteredOn(lives -> lives == 2).hasSize(table.runs() - 4);
+    }
+
+    @Test
+    void aSampleHasOneFaultAtEachSampledEffectAndTakesTheWaysInTurn() {
+        assumeFalse(InjectionRuns.isSelectedByProperty(), "a system property selects the points");
+        assertThat(sampled(1)).containsExactly("1:AFTER", "2:REPLY_LOST", "3:BEFORE", "4:AFTER");
+        assertThat(sampled(2)).containsExactly("1:AFTER", "3:REPLY_LOST");
+    }
+
+    /** The points of a sample, from the failures of a scenario that only the first run passes. */
+    private static List<String> sampled(int every) {
+        var runs = new AtomicInteger();
+        var report = CrashPoints.sample("sampled", 1, every, sim -> {
+            scenario(sim, CrashPointsTest::careful);
+            assertThat(runs.getAndIncrement()).isZero();
+        });
+        return report.failures().stream()
+                .map(failure -> (CrashPoint) failure.point())
+                .map(point -> point.number() + ":" + point.moment())
+                .toList();
     }
 
     @Test

@@ -110,6 +110,11 @@ public final class InjectionRuns {
                 Duration.ofNanos(System.nanoTime() - begin));
     }
 
+    /** Whether a system property selects the injection points, in place of the test's own sample. */
+    public static boolean isSelectedByProperty() {
+        return System.getProperty(EVERY) != null || System.getProperty(REPLAY) != null;
+    }
+
     /** Whether a replay option means this point. A number alone means all ways of that number, so 1 is not 12. */
     private static boolean selects(String wanted, InjectionPoint point) {
         return point.toString().startsWith(wanted.matches("\\d+") ? wanted + ":" : wanted);

@@ -29,6 +29,10 @@ public final class Quickstart {
     private final LocalPrograms programs;
     private final Path folder;
     private final boolean keep;
+
+    /** Skips the chapters after the installation, for tests of what follows the demo. */
+    private final boolean installOnly;
+
     private final Optional<AddressPool.Range> pods;
     private final Teller teller;
 
@@ -36,6 +40,7 @@ public final class Quickstart {
         this.programs = programs;
         this.folder = folder;
         this.keep = options.contains("--keep");
+        this.installOnly = options.contains("--install-only");
         this.pods = options.contains("--pods")
                 ? Optional.of(AddressPool.Range.parse(after("--pods", options)))
                 : Optional.empty();
@@ -117,7 +122,12 @@ public final class Quickstart {
         look(cluster);
         var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
         var demo = new Demo(admin, List.copyOf(programs.etcds().keySet()), programs.canRestore(), teller);
-        demo.run(Files.readString(programs.operator().resolve("deploy/install.yaml")));
+        String manifest = Files.readString(programs.operator().resolve("deploy/install.yaml"));
+        if (installOnly) {
+            demo.install(manifest);
+        } else {
+            demo.run(manifest);
+        }
         if (keep) {
             demo.leave();
             teller.chapter("The cluster stays up; Ctrl-C ends it");

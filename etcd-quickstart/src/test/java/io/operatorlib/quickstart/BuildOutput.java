@@ -3,6 +3,7 @@ package io.operatorlib.quickstart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds the results of the build and the programs that {@code ./quickstart} uses. */
@@ -30,6 +31,12 @@ public final class BuildOutput {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The operator's installation manifest, with another number of replicas. */
+    public static String manifest(int replicas) throws IOException {
+        return Files.readString(file("etcd-operator/deploy/install.yaml"))
+                .replace("replicas: 2", "replicas: " + replicas);
     }
 
     /** The class path of {@code ./quickstart}. */

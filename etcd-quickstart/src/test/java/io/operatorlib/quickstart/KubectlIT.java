@@ -30,7 +30,7 @@ class KubectlIT {
             return;
         }
         var programs = BuildOutput.programs();
-        String manifest = Files.readString(BuildOutput.file("etcd-operator/deploy/install.yaml"));
+        String manifest = BuildOutput.manifest(1);
         try (var cluster = programs.cluster(folder.resolve("cluster"));
                 var forwards = new PortForwards(program.get(), cluster.kubeconfig(), "default")) {
             var api = KubeApis.fromKubeconfig(cluster.kubeconfig());

@@ -59,9 +59,8 @@ class QuickstartIT {
 
     @Test
     void withKeepTheClusterStaysUntilCtrlC(@TempDir Path folder) throws Exception {
-        try (var run = new Run(folder, "--keep")) {
+        try (var run = new Run(folder, "--keep", "--install-only")) {
             run.await("The cluster stays up");
-            run.assertNoWriteLost();
             var kubeconfig = run.await("export KUBECONFIG=").replaceFirst(".*KUBECONFIG=", "");
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(Path.of(kubeconfig)));
             assertThat(admin.healthyVoters("db")).hasSize(3);

@@ -15,7 +15,6 @@ import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -36,7 +35,7 @@ final class SharedCluster implements AutoCloseable {
             cluster = programs.cluster(folder);
             api = KubeApis.fromKubeconfig(cluster.kubeconfig());
             var admin = new EtcdAdmin(api);
-            admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml")));
+            admin.apply(BuildOutput.manifest(1));
             Await.until("the operator is ready", admin::operatorReady);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

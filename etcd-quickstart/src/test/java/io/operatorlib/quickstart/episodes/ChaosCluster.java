@@ -102,11 +102,6 @@ final class ChaosCluster implements AutoCloseable {
                     OperatorCrashes.withShortBackoff(programs.options(folder)).through(network, PEERS);
             return disksAreSized ? options.withSizedVolumes() : options;
         }
-
-        String manifest(int replicas) throws IOException {
-            return Files.readString(programs.operator().resolve("deploy/install.yaml"))
-                    .replace("replicas: 2", "replicas: " + replicas);
-        }
     }
 
     /** A cluster with our own API server, and the operator in a pod with its own roles. */
@@ -117,7 +112,7 @@ final class ChaosCluster implements AutoCloseable {
         var api = KubeApis.fromKubeconfig(cluster.kubeconfig());
         var admin = new EtcdAdmin(api);
         admin.apply(ProxiedOperator.secret("etcd-operator", proxy));
-        admin.apply(ProxiedOperator.mounted(base.manifest(1)));
+        admin.apply(ProxiedOperator.mounted(BuildOutput.manifest(1)));
         Await.until("the operator is ready", admin::operatorReady);
         // frequent reads stay in this process, so that they take less CPU time from the cluster
         return new ChaosCluster(
@@ -138,7 +133,7 @@ final class ChaosCluster implements AutoCloseable {
         Path proxied = base.folder().resolve("proxied");
         proxy.writeKubeconfig(proxied);
         var api = KubeApis.fromKubeconfig(kubeconfig);
-        new EtcdAdmin(api).apply(base.manifest(0));
+        new EtcdAdmin(api).apply(BuildOutput.manifest(0));
         var operator = OperatorProcess.start(
                 base.programs().operatorCommand(), proxied, base.folder().resolve("operator.log"));
         return new ChaosCluster(

@@ -11,7 +11,6 @@
   <description>The reference operator: etcd clusters of real etcd, from one manifest.</description>
 
   <properties>
-    <test.jit.level>4</test.jit.level>
     <module.name>io.operatorlib.etcd</module.name>
   </properties>
 
@@ -96,9 +95,10 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
 
+    <!-- brings the same as operator-lib-testing, for whose tests this module then need not wait -->
     <dependency>
       <groupId>io.operatorlib</groupId>
-      <artifactId>operator-lib-testing</artifactId>
+      <artifactId>operator-lib-local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
 
@@ -150,6 +150,19 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <!-- for ./local-cluster -->
+          <execution>
+            <id>cluster-class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>test</includeScope>
+              <outputDirectory>${project.build.directory}/cluster-lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

@@ -141,7 +141,9 @@ public final class LocalClusterMain {
     private static LocalImage java(String value) throws IOException {
         String[] parts = split(value, "=");
         String[] program = parts[1].split("@", 2);
-        return LocalImage.java(parts[0], program.length == 2 ? program[1] : ownClassPath(), program[0]);
+        String classPath = program.length == 2 ? program[1] : ownClassPath();
+        // pods share this machine, and operators wait too much for the optimizing compiler to pay off
+        return LocalImage.java(parts[0], classPath, program[0], "-XX:TieredStopAtLevel=1");
     }
 
     /**

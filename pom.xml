@@ -21,9 +21,9 @@
     <module>operator-lib-spring-boot-test</module>
     <module>operator-lib-simulation</module>
     <module>operator-lib-local-cluster</module>
+    <module>etcd-operator</module>
     <module>operator-lib-testing</module>
     <module>crash-test</module>
-    <module>etcd-operator</module>
     <module>etcd-quickstart</module>
     <module>postgres-operator-sketch</module>
     <module>operator-archetype</module>
@@ -391,6 +391,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <planner.random>1000000</planner.random>
                   <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
                   <operatorlib.crd.races>3000</operatorlib.crd.races>
                   <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Checks the planner in every situation with up to five members, and in a million random ones with six to eight. */
+/** Checks the planner in every situation with up to five members, and in random ones with six to eight. */
 final class PlannerTest {
     private static final int LARGEST_SIZE = 7;
-    private static final int RANDOM_STATES = Integer.getInteger("planner.random", 1_000_000);
+    private static final int RANDOM_STATES = Integer.getInteger("planner.random", 200_000);
     private static final MemberState[] STATES = MemberState.values();
 
     @Test
@@ -35,7 +35,7 @@ final class PlannerTest {
             seen.merge(name(decision), 1L, Long::sum);
         });
         System.err.println("planner: " + situations[0] + " situations " + seen);
-        assertThat(situations[0]).isGreaterThan(1_000_000);
+        assertThat(situations[0]).isGreaterThan(200_000);
         assertThat(seen.keySet())
                 .as("every move and every end is reached, so no rule is vacuous")
                 .contains(

@@ -85,14 +85,14 @@ class EtcdBackupTest {
 
     @Test
     void eachBackupIsTakenOnceAndReportedWhateverIsLost() {
-        var runs = CrashPoints.of("backup", 1, this::takeOneSnapshotAndThenMoreOnASchedule);
+        var runs = CrashPoints.sample("backup", 1, 1, this::takeOneSnapshotAndThenMoreOnASchedule);
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }
 
     @Test
     void aRestoredClusterHasTheDataOfTheSnapshotWhateverIsLost() {
-        var runs = CrashPoints.of("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
+        var runs = CrashPoints.sample("restore", 1, 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }

@@ -12,8 +12,10 @@ import java.util.function.Predicate;
 
 /** The etcd operator and the seven operator guidelines of CoreOS. */
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
-    /** One write in so many, because a run takes tenths of a second; {@link EtcdSimulationTest} covers all of them. */
-    private static final int EVERY = 12;
+    /** A small sample, because {@link EtcdSimulationTest} and {@link EtcdChaosTest} inject the same faults. */
+    private static final int EVERY = 36;
+
+    private static final int SEEDS = 2;
 
     private static final String UPGRADE = "version 3.7.3";
 
@@ -57,6 +59,6 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return super.chaos().every(EVERY);
+        return Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)).every(EVERY);
     }
 }

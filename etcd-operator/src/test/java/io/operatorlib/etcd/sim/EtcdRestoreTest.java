@@ -124,7 +124,7 @@ class EtcdRestoreTest {
 
     @Test
     void aClusterGoesBackToItsSnapshotOnceWhateverIsLost() {
-        var runs = CrashPoints.of("restore in place", 1, sim -> restoreARunningCluster(sim, 1, true));
+        var runs = CrashPoints.sample("restore in place", 1, 1, sim -> restoreARunningCluster(sim, 1, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }
@@ -145,7 +145,7 @@ class EtcdRestoreTest {
 
     @Test
     void aClusterWithoutQuorumIsRecoveredFromItsSurvivorWhateverIsLost() {
-        var runs = CrashPoints.of("recovery", 1, 5, sim -> recoverFromASurvivor(sim, true));
+        var runs = CrashPoints.sample("recovery", 1, 5, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }

@@ -28,7 +28,7 @@ class EtcdSimulationTest {
     /** Seeds for each scenario: {@code -Doperatorlib.sim.seeds=20} for a longer run. */
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
-    /** It crashes at one write in so many; {@code -Doperatorlib.sim.every=1} crashes at all of them. */
+    /** One fault at one write in so many; {@code -Doperatorlib.sim.every=1} injects all faults at all writes. */
     private static final int EVERY = 3;
 
     private static final int EVERY_IN_LONG = 9;
@@ -207,7 +207,7 @@ class EtcdSimulationTest {
     private void crashAtEachWrite(String name, Consumer<TestCluster> scenario) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             int every = LONG.contains(name) ? EVERY_IN_LONG : EVERY;
-            var runs = CrashPoints.of(name, seed, every, sim -> play(sim, scenario));
+            var runs = CrashPoints.sample(name, seed, every, sim -> play(sim, scenario));
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

@@ -18,7 +18,7 @@ class EtcdUpgradeSnapshotTest {
     private static final String NEW = "3.6.16";
 
     /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 7;
+    private static final int EVERY = 4;
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -59,7 +59,7 @@ class EtcdUpgradeSnapshotTest {
 
     @Test
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
-        var runs = CrashPoints.of("snapshot before an upgrade", 1, EVERY, sim -> {
+        var runs = CrashPoints.sample("snapshot before an upgrade", 1, EVERY, sim -> {
             var cluster = running(sim, 1);
             createBackup(cluster);
             sim.pass(Duration.ofSeconds(5));

@@ -34,7 +34,7 @@ class TwoReleasesTest {
     static final RealServer REAL = new RealServer("two releases");
 
     /** How often the race is run, each time with another interleaving. */
-    private static final int RACES = Integer.getInteger("operatorlib.crd.races", 300);
+    private static final int RACES = Integer.getInteger("operatorlib.crd.races", 100);
 
     private static final int REAL_RACES = 20;
 

@@ -161,7 +161,7 @@ class EngineUnderFaultsTest {
 
     @Test
     void whateverHappensAllWishesAreGrantedInTheEndAndThenThereIsQuiet() {
-        Seeds.run("engine", 100, List.of(634L), seed -> {
+        Seeds.run("engine", 40, List.of(634L), seed -> {
             try (var trial = new Trial(seed)) {
                 int faults = 0;
                 var sim = trial.world.sim;

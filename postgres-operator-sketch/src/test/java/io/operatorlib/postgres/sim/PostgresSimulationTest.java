@@ -27,7 +27,7 @@ class PostgresSimulationTest {
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
     /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 24;
+    private static final int EVERY = 16;
 
     /** Of the stories those are told whose name has this in it: {@code -Doperatorlib.sim.story=switch}, for example. */
     private static final String ONLY = System.getProperty("operatorlib.sim.story", "");
@@ -115,7 +115,7 @@ class PostgresSimulationTest {
 
     private void withFault(String name, Consumer<TestCluster> story) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-            var runs = CrashPoints.of(name, seed, EVERY, sim -> tell(sim, story));
+            var runs = CrashPoints.sample(name, seed, EVERY, sim -> tell(sim, story));
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

@@ -22,7 +22,7 @@ class EtcdUsersTest {
               {"name": "shop", "secret": "shop", "permissions": [{"prefix": "/shop/", "access": "ReadWrite"}]}]}""";
 
     /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 7;
+    private static final int EVERY = 4;
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -64,7 +64,7 @@ class EtcdUsersTest {
     }
 
     private void crashAtEachWrite(String name, Consumer<TestCluster> story) {
-        var runs = CrashPoints.of(name, 1, EVERY, sim -> {
+        var runs = CrashPoints.sample(name, 1, EVERY, sim -> {
             var cluster = declared(sim);
             cluster.create(1);
             cluster.converges(1);

@@ -186,8 +186,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+            <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector; a larger young generation only costs page faults -->
+            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -Xmn256m -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -63,12 +63,15 @@ final class PlannerTest {
         });
     }
 
+    /** Kept for the message of a failure. */
+    private record Step(List<Member> members, Decision decision) {}
+
     private static void assertFinishes(List<Member> members, int size, boolean persistent) {
         var simulation = new PlannerWorld(members, persistent);
-        var steps = new ArrayList<String>();
+        var steps = new ArrayList<Step>();
         for (int step = 0; step < 120; step++) {
             var decision = Planner.plan(simulation.members(), size);
-            steps.add(simulation.members() + " -> " + decision);
+            steps.add(new Step(simulation.members(), decision));
             PlannerRules.check(simulation.members(), size, decision);
             if (decision instanceof Decision.Settled || decision instanceof Decision.Blocked) {
                 return;
@@ -82,7 +85,7 @@ final class PlannerTest {
                 simulation.pass();
                 if (before.equals(simulation.members())) {
                     assertThat(withoutQuorum(before))
-                            .as("waits forever: " + steps)
+                            .as("waits forever: %s", steps)
                             .isTrue();
                     return;
                 }

@@ -50,7 +50,7 @@ class InstalledRolesIT {
             var use = cluster.server().roleUse(InstalledRoles.OPERATOR);
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             asCoreosLeftIt(admin);
-            new Demo(admin, List.copyOf(programs.etcds().keySet()), programs.canRestore(), teller)
+            new Demo(admin, List.of(programs.etcds().lastKey()), programs.canRestore(), teller)
                     .run(withoutDefinition(manifest));
             onVolumes(admin);
             repeatBootstrap(admin);

@@ -44,6 +44,9 @@ final class WebhookScenario {
     /** Longer than the operator waits between adding a new authority to the CRD and using it. */
     private static final Duration AFTER_THE_ROTATION = Duration.ofSeconds(15);
 
+    /** Leaves processor time for other tests. */
+    private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(20);
+
     private final KubeClient client;
     private final EtcdAdmin admin;
     private final Teller teller;
@@ -94,6 +97,7 @@ final class WebhookScenario {
                 } catch (ApiException e) {
                     refused.add(e.getMessage());
                 }
+                Await.pause(BETWEEN_REQUESTS);
             }
         });
         load.start();

@@ -35,6 +35,9 @@ class EtcdSimulationTest {
 
     private static final Set<String> LONG = Set.of("upgrade on volumes", "another option, without volumes");
 
+    /** Gets all three faults at each sampled write, because only some of them make the operator read a claim. */
+    private static final String IN_ALL_WAYS = "create 3 on volumes, delete";
+
     /**
      * Grants that these scenarios do not need. A repeated Event is patched, which needs a lasting problem. The admission plugin
      * OwnerReferencesPermissionEnforcement of a real server requires the right to update finalizers. Leader election has
@@ -207,7 +210,9 @@ class EtcdSimulationTest {
     private void crashAtEachWrite(String name, Consumer<TestCluster> scenario) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             int every = LONG.contains(name) ? EVERY_IN_LONG : EVERY;
-            var runs = CrashPoints.sample(name, seed, every, sim -> play(sim, scenario));
+            FaultReport runs = name.equals(IN_ALL_WAYS)
+                    ? CrashPoints.of(name, seed, every, sim -> play(sim, scenario))
+                    : CrashPoints.sample(name, seed, every, sim -> play(sim, scenario));
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

@@ -2,6 +2,7 @@ package io.operatorlib.testing.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
@@ -233,6 +234,7 @@ final class WebhookTrial {
                     return;
                 }
                 count.set(count.get() + 1);
+                Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(10)); // leaves processor time for other tests
             }
         });
         String bundle = bundle();

@@ -186,8 +186,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector; a larger young generation only costs page faults -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -Xmn256m -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+            <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
+            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -391,7 +391,6 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
-                  <planner.random>1000000</planner.random>
                   <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
                   <operatorlib.crd.races>3000</operatorlib.crd.races>
                   <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Checks the planner in every situation with up to five members, and in random ones with six to eight. */
+/** Checks the planner in every situation with up to five members, and in a million random ones with six to eight. */
 final class PlannerTest {
     private static final int LARGEST_SIZE = 7;
-    private static final int RANDOM_STATES = Integer.getInteger("planner.random", 200_000);
+    private static final int RANDOM_STATES = Integer.getInteger("planner.random", 1_000_000);
     private static final MemberState[] STATES = MemberState.values();
 
     @Test

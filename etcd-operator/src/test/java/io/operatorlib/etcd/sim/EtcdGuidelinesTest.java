@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /** The etcd operator and the seven operator guidelines of CoreOS. */
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     /** A small sample, because {@link EtcdSimulationTest} and {@link EtcdChaosTest} inject the same faults. */
-    private static final int EVERY = 72;
+    private static final int EVERY = 36;
 
     private static final int SEEDS = 2;
 

@@ -24,10 +24,8 @@ class EpisodesIT {
     @RegisterExtension
     static final SkippedTests SKIPPED = new SkippedTests();
 
-    private static final int EPISODES = Integer.getInteger("operatorlib.episodes", 5);
-
-    /** Seeds 6 to 10 kill, pause and cut off members, and kill the operator; 1 to 5 mostly disturb the API server. */
-    private static final long FIRST = Long.getLong("operatorlib.episodes.first", 6);
+    private static final int EPISODES = Integer.getInteger("operatorlib.episodes", 10);
+    private static final long FIRST = Long.getLong("operatorlib.episodes.first", 1);
 
     /** Episodes run concurrently, because each mostly waits for elections, connections and pods. */
     private static final int CONCURRENT = Integer.getInteger("operatorlib.episodes.atonce", 5);

@@ -42,7 +42,7 @@ class StorageMigrationTest {
     @RegisterExtension
     static final RealServer REAL = new RealServer("storage migration");
 
-    private static final int OBJECTS = Integer.getInteger("operatorlib.crd.migrated", 240);
+    private static final int OBJECTS = Integer.getInteger("operatorlib.crd.migrated", 400);
     private static final int KILLS = 10;
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 

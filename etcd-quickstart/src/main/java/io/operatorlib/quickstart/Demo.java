@@ -67,13 +67,13 @@ public final class Demo {
         teller.chapter("Create: an EtcdCluster of three");
         admin.apply(EtcdAdmin.cluster(NAME, 3, versions.get(0)));
         teller.step("three healthy voters", STEP_LIMIT, this::members, () -> healthy(3));
-        admin.members(NAME)
+        Voters.of(admin, NAME)
                 .forEach(member ->
                         teller.note(member.name() + "  " + member.id() + "  on " + admin.place(member.name())));
     }
 
     void killProcess() throws Exception {
-        var killed = admin.members(NAME).get(0);
+        var killed = Voters.of(admin, NAME).get(0);
         if (!EtcdAdmin.isLocal(killed.name())) {
             teller.chapter("A process dies: skipped, because the members' processes are not on this machine");
             return;
@@ -97,7 +97,7 @@ public final class Demo {
     }
 
     void loseData() throws Exception {
-        var lost = admin.members(NAME).get(1);
+        var lost = Voters.of(admin, NAME).get(1);
         teller.chapter("A member's data is lost: kubectl delete pod " + lost.name());
         admin.deletePod(lost.name());
         teller.step(

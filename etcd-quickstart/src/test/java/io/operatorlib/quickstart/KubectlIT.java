@@ -38,7 +38,7 @@ class KubectlIT {
             admin.apply(manifest);
             admin.apply(EtcdAdmin.cluster("db", 1, programs.etcdVersion()));
             Await.until("the member is healthy", () -> admin.healthy("db", 1));
-            var member = admin.members("db").get(0);
+            var member = Voters.of(admin, "db").get(0);
             Await.until("it serves through a port-forward", () -> admin.serves(member.name()));
 
             var outcome = new Kubectl(program.get(), cluster.kubeconfig(), folder).run(uninstall());
@@ -50,7 +50,7 @@ class KubectlIT {
             admin.apply(manifest);
             admin.resize("db", 2);
             Await.until("the operator manages the cluster again", () -> admin.healthy("db", 2));
-            assertThat(admin.members("db")).extracting(EtcdAdmin.Member::id).contains(member.id());
+            assertThat(Voters.of(admin, "db")).extracting(EtcdAdmin.Member::id).contains(member.id());
         }
     }
 

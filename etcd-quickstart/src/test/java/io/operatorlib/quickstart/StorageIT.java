@@ -159,7 +159,7 @@ class StorageIT {
         }
 
         EtcdAdmin.Member member(int number) {
-            return admin.members("db").get(number);
+            return Voters.of(admin, "db").get(number);
         }
 
         /** Waits until this member serves again, and all others do. */
@@ -175,7 +175,8 @@ class StorageIT {
         void awaitReplaced(EtcdAdmin.Member lost) {
             Await.until(
                     lost + " leaves the member list",
-                    () -> admin.members("db").stream().noneMatch(m -> m.id().equals(lost.id())),
+                    () -> admin.members("db").stream()
+                            .noneMatch(m -> m.id().equals(lost.id()) || m.role().equals("Unknown")),
                     () -> admin.members("db"));
             awaitHealthy(3);
             writeLog.assertCompleteOnEveryMember();

@@ -69,7 +69,7 @@ class TlsIT {
     void aClusterInPlainTextChangesToTlsAndBackUnderWrites() throws InterruptedException {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
-        var members = admin.members("db");
+        var members = Voters.of(admin, "db");
         var writer = LoadWriter.paced("load/", () -> admin.endpoints("db"), this::client);
         Await.until("an application writes", () -> writer.acknowledged() > 100);
         writer.forgetGaps();
@@ -86,7 +86,7 @@ class TlsIT {
             writer.forgetGaps();
         }
         assertThat(writer.stopAndCountLost()).isZero();
-        assertThat(admin.members("db")).isEqualTo(members);
+        assertThat(Voters.of(admin, "db")).isEqualTo(members);
         admin.delete("db");
     }
 
@@ -96,7 +96,7 @@ class TlsIT {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
-        var members = admin.members("db");
+        var members = Voters.of(admin, "db");
         String former = certificate(members.get(0).name());
         admin.client().delete(SECRETS, admin.key("db-ca"), DeleteOptions.DEFAULT);
         Await.until(
@@ -106,7 +106,7 @@ class TlsIT {
                         && certificate("db-ca").length() > 0
                         && admin.healthy("db", 3),
                 () -> admin.cluster("db"));
-        assertThat(admin.members("db")).isEqualTo(members);
+        assertThat(Voters.of(admin, "db")).isEqualTo(members);
         admin.delete("db");
     }
 
@@ -116,7 +116,7 @@ class TlsIT {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
         Await.until("it serves", () -> admin.healthy("db", 3) && isAtRest(), () -> admin.cluster("db"));
-        var members = admin.members("db");
+        var members = Voters.of(admin, "db");
         var now = Instant.now();
         var authority = Certificate.authority("ours", now, Duration.ofDays(2));
         var ours = authority.issue(
@@ -138,7 +138,7 @@ class TlsIT {
                 "the members are in plain text",
                 () -> encrypted().isEmpty() && isAtRest() && admin.healthy("db", 3),
                 () -> admin.cluster("db"));
-        assertThat(admin.members("db")).isEqualTo(members);
+        assertThat(Voters.of(admin, "db")).isEqualTo(members);
         admin.delete("db");
     }
 

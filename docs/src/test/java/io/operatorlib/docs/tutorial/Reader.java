@@ -2,6 +2,7 @@ package io.operatorlib.docs.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,9 @@ final class Reader implements AutoCloseable {
                 environment.put(name, value);
             }
         }
+        // java is the one that Maven uses, even if JAVA_HOME and PATH disagree on this machine
+        String java = Path.of(System.getProperty("java.home"), "bin").toString();
+        environment.merge("PATH", java, (path, first) -> first + File.pathSeparator + path);
         environment.put("HOME", home.toString());
         environment.put("TERM", "dumb");
         environment.putAll(more);

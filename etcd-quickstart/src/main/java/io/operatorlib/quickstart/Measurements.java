@@ -194,12 +194,7 @@ public final class Measurements {
 
     /** The operator's process. */
     static Optional<ProcessHandle> operator() {
-        return operators().findFirst();
-    }
-
-    /** The operators' processes on this machine. */
-    static Stream<ProcessHandle> operators() {
-        return ProcessHandle.allProcesses().filter(Measurements::isOperator);
+        return ProcessHandle.allProcesses().filter(Measurements::isOperator).findFirst();
     }
 
     private static boolean isOperator(ProcessHandle process) {

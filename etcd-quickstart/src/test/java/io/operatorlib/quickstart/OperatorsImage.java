@@ -120,7 +120,8 @@ record OperatorsImage(Path archive, EtcdAdmin admin, Teller teller) {
 
     /** The operator's process in the pod with an address: there may be other operators on this machine. */
     private static Optional<ProcessHandle> process(String address) {
-        return Measurements.operators()
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains("@operator.args"))
                 .filter(process -> environment(process, "POD_IP=").equals(address))
                 .findFirst();
     }

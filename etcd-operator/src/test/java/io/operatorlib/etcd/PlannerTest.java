@@ -35,7 +35,7 @@ final class PlannerTest {
             seen.merge(name(decision), 1L, Long::sum);
         });
         System.err.println("planner: " + situations[0] + " situations " + seen);
-        assertThat(situations[0]).isGreaterThan(200_000);
+        assertThat(situations[0]).isGreaterThan(1_000_000);
         assertThat(seen.keySet())
                 .as("every move and every end is reached, so no rule is vacuous")
                 .contains(

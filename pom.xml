@@ -21,9 +21,9 @@
     <module>operator-lib-spring-boot-test</module>
     <module>operator-lib-simulation</module>
     <module>operator-lib-local-cluster</module>
-    <module>etcd-operator</module>
     <module>operator-lib-testing</module>
     <module>crash-test</module>
+    <module>etcd-operator</module>
     <module>etcd-quickstart</module>
     <module>postgres-operator-sketch</module>
     <module>operator-archetype</module>

@@ -48,20 +48,6 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- only so that it is built first: the tutorial of the etcd operator runs it -->
-    <dependency>
-      <groupId>io.operatorlib</groupId>
-      <artifactId>etcd-operator</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib-bom</artifactId>

@@ -96,10 +96,9 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
 
-    <!-- brings the same as operator-lib-testing, for whose tests this module then need not wait -->
     <dependency>
       <groupId>io.operatorlib</groupId>
-      <artifactId>operator-lib-local-cluster</artifactId>
+      <artifactId>operator-lib-testing</artifactId>
       <scope>test</scope>
     </dependency>
 
@@ -151,19 +150,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-          <!-- for ./local-cluster -->
-          <execution>
-            <id>cluster-class-path</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>test</includeScope>
-              <outputDirectory>${project.build.directory}/cluster-lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

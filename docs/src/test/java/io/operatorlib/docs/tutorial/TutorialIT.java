@@ -57,6 +57,10 @@ class TutorialIT {
 
     @Test
     void runEtcd(@TempDir Path place) throws Exception {
+        if (!Files.isDirectory(ROOT.resolve("etcd-quickstart/target/lib"))) {
+            LEFT_OUT.add("docs/etcd-operator/tutorial.md: build etcd-quickstart too");
+            return;
+        }
         String cache = System.getenv()
                 .getOrDefault("OPERATORLIB_CACHE", System.getProperty("user.home") + "/.cache/operatorlib");
         follow(

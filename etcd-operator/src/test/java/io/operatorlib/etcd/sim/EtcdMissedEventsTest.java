@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The operator on the model of etcd misses every fifth watch event, in alternating ways. {@code -Doperatorlib.blind.whole=true}
  * covers every event in every way, in all scenarios.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class EtcdMissedEventsTest {
     private static final boolean ALL = Boolean.getBoolean("operatorlib.blind.whole");
 

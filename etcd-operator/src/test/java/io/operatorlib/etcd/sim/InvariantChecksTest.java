@@ -27,8 +27,11 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each check detects a violation of its invariant. Numbers such as I1 are those of docs/contributing/etcd-invariants.md. */
+@Execution(ExecutionMode.CONCURRENT)
 class InvariantChecksTest {
     private static final Duration SOON = Duration.ofSeconds(15);
     private static final String TOKEN = "uid-1";

@@ -7,8 +7,11 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Members' pods with a kubelet: their addresses and their probes. */
+@Execution(ExecutionMode.CONCURRENT)
 class MemberPodsTest {
     /** Longer than the liveness probe tolerates a process that does not answer at all. */
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -29,10 +29,6 @@ import java.util.regex.Pattern;
 final class RealTestbed implements EtcdTestbed {
     private static final Duration WRITE = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(50);
-
-    /** Added to each deadline, because other tests share the processors. The model meets the deadlines as they are. */
-    private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(45);
-
     private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]*)\"");
 
     private final Path program;
@@ -229,7 +225,7 @@ final class RealTestbed implements EtcdTestbed {
 
     @Override
     public void await(Duration atMost, String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + atMost.plus(FOR_A_BUSY_MACHINE).toNanos();
+        long deadline = System.nanoTime() + atMost.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("not within " + atMost + ": " + what + "\n" + logs());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Backups and restores on the model of etcd, with a crash before and after each write of the operator, and with lost replies. */
+/** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
 class EtcdBackupTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";

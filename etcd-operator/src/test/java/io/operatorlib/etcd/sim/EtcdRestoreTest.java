@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Restores of a running cluster, and the recovery of one that has lost its quorum, with a crash before and after each write of the
- * operator, and with lost replies. {@link InvariantChecks} sees whether old data is deleted too early.
+ * Restores of a running cluster, and the recovery of one that has lost its quorum, with crashes and lost replies at a sample of
+ * the operator's crash points. {@link InvariantChecks} sees whether old data is deleted too early.
  */
 class EtcdRestoreTest {
     private static final String RESTORES = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdrestores";

@@ -5,7 +5,7 @@
     <groupId>io.operatorlib</groupId>
     <artifactId>operator-lib-bom</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>bom/pom.xml</relativePath>
+    <relativePath>operator-lib/bom/pom.xml</relativePath>
   </parent>
   <artifactId>operator-lib-parent</artifactId>
   <packaging>pom</packaging>
@@ -13,22 +13,23 @@
   <description>Kubernetes operators in Java that can be trusted: a reconciler is a function from what is observed to a plan.</description>
 
   <modules>
-    <module>bom</module>
-    <module>test-support</module>
+    <module>operator-lib/bom</module>
+    <module>tools/test-support</module>
     <module>operator-lib</module>
-    <module>operator-lib-apiserver</module>
-    <module>operator-lib-spring-boot-starter</module>
-    <module>operator-lib-spring-boot-test</module>
-    <module>operator-lib-simulation</module>
-    <module>operator-lib-local-cluster</module>
+    <module>operator-lib-testing/apiserver</module>
+    <module>operator-lib/spring-boot-starter</module>
+    <module>operator-lib-testing/spring-boot-test</module>
+    <module>operator-lib-testing/simulation</module>
+    <module>operator-lib-testing/local-cluster</module>
     <module>operator-lib-testing</module>
-    <module>crash-test</module>
+    <module>operator-lib/engine-tests</module>
+    <module>operator-lib-testing/crash-test</module>
     <module>etcd-operator</module>
-    <module>etcd-quickstart</module>
+    <module>etcd-operator/demo</module>
     <module>postgres-operator-sketch</module>
-    <module>operator-archetype</module>
-    <module>benchmarks</module>
-    <module>compatibility</module>
+    <module>operator-lib/archetype</module>
+    <module>tools/benchmarks</module>
+    <module>tools/compatibility</module>
     <module>docs</module>
   </modules>
 
@@ -294,7 +295,7 @@
                   <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${project.basedir}/..</directory>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
                       <includes>
                         <include>LICENSE</include>
                       </includes>

@@ -89,18 +89,18 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Puts the reactor's jars into a repository of its own and builds ../consumer from there, as a stranger would. -->
+      <!-- Puts the reactor's jars into a repository of its own and builds the samples from there, as a stranger would. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
         <configuration>
-          <projectsDirectory>${project.basedir}/../consumer</projectsDirectory>
+          <projectsDirectory>${project.basedir}/samples</projectsDirectory>
           <pomIncludes>
             <pomInclude>pom.xml</pomInclude>
           </pomIncludes>
-          <cloneProjectsTo>${project.build.directory}/consumer</cloneProjectsTo>
+          <cloneProjectsTo>${project.build.directory}/samples</cloneProjectsTo>
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-          <settingsFile>${project.basedir}/consumer-settings.xml</settingsFile>
+          <settingsFile>${project.basedir}/samples/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <scope>test</scope>
           <skipInstallation>${skipTests}</skipInstallation>
@@ -117,7 +117,7 @@
         </configuration>
         <executions>
           <execution>
-            <id>consumer</id>
+            <id>samples</id>
             <phase>integration-test</phase>
             <goals>
               <goal>install</goal>

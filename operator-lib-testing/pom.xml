@@ -65,19 +65,6 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- the pitfalls of client-java's own controllers are shown beside our classes -->
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-extended</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <!-- optional in client-java-extended, whose controllers do not run without it -->
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>simpleclient</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>test-support</artifactId>

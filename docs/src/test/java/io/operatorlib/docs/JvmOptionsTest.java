@@ -1,5 +1,6 @@
 package io.operatorlib.docs;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,7 +15,7 @@ class JvmOptionsTest {
     private static final Pattern OPTION = Pattern.compile("-X[\\w:+=-]+");
 
     private final List<String> written = options(
-            "operator-lib-local-cluster/src/main/java/io/operatorlib/testing/startup/ClassArchive.java",
+            "operator-lib-testing/local-cluster/src/main/java/io/operatorlib/testing/startup/ClassArchive.java",
             " {12}\"-X.*|(?<=SHARED = List.of\\()\"[^\"]+");
 
     JvmOptionsTest() throws IOException {}
@@ -27,14 +28,14 @@ class JvmOptionsTest {
 
     @Test
     void theJibImageOfTheArchetypeHasEachOption() throws IOException {
-        assertThat(options("operator-archetype/src/main/resources/archetype-resources/pom.xml", "<jvmFlag>.*"))
+        assertThat(options("operator-lib/archetype/src/main/resources/archetype-resources/pom.xml", "<jvmFlag>.*"))
                 .isEqualTo(written);
     }
 
     /** The options in those parts of a file that match a pattern. */
     private static List<String> options(String file, String parts) throws IOException {
         var options = Pattern.compile(parts)
-                .matcher(Files.readString(Path.of("..", file)))
+                .matcher(Files.readString(Checkout.file(file)))
                 .results()
                 .flatMap(part -> OPTION.matcher(part.group()).results())
                 .map(option -> option.group())

@@ -1,5 +1,6 @@
 package io.operatorlib.docs;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,10 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Holds manifests and build files on the pages of the manual against the files that are tested: the manifest runs on the
- * local cluster, and the build files are those of the consumer and of the archetype.
+ * local cluster, and the build files are those of the samples and of the archetype.
  */
 class ManualTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(?:xml|yaml|kotlin|dockerfile)\\n(.*?)^```$");
     private static final Pattern VERSION = Pattern.compile("<version>([^<]+)</version>\\s*<packaging>pom");
     private static final Pattern JIB = Pattern.compile("<jib.version>([^<]+)<");
@@ -37,7 +37,7 @@ class ManualTest {
         var sources = sources();
         for (String page : PAGES) {
             for (MatchResult block :
-                    matches(BLOCK, Files.readString(ROOT.resolve("docs").resolve(page)))) {
+                    matches(BLOCK, Files.readString(Checkout.file("docs").resolve(page)))) {
                 List<String> lines = block.group(1).stripIndent().lines().toList();
                 assertThat(sources)
                         .as("a block of %s:\n%s", page, block.group(1))
@@ -46,30 +46,30 @@ class ManualTest {
         }
     }
 
-    /** The dependencies of the consumer, which Maven builds, in Gradle's words. */
+    /** The dependencies of the plain sample, which Maven builds, in Gradle's words. */
     @Test
     void gradleGetsTheDependenciesThatMavenGets() throws IOException {
         Set<String> maven = new TreeSet<>();
         var dependency = Pattern.compile("<groupId>([^<]+)</groupId>\\s*<artifactId>([^<]+)</artifactId>");
-        String pom = Files.readString(ROOT.resolve("consumer/plain/pom.xml"));
+        String pom = Files.readString(Checkout.file("docs/samples/plain/pom.xml"));
         for (MatchResult found : matches(dependency, pom.substring(0, pom.indexOf("<build>")))) {
             maven.add(found.group(1) + ":" + found.group(2));
         }
         maven.remove("com.example:samples");
         Set<String> gradle = new TreeSet<>();
-        String build = Files.readString(ROOT.resolve("consumer/plain/build.gradle.kts"));
+        String build = Files.readString(Checkout.file("docs/samples/plain/build.gradle.kts"));
         for (MatchResult found : matches(Pattern.compile("\"([\\w.-]+:[\\w.-]+)(:[^\"]+)?\""), build)) {
             gradle.add(found.group(1));
         }
         gradle.remove("org.junit.platform:junit-platform-launcher"); // Maven's Surefire brings it by itself
         assertThat(gradle).isEqualTo(maven);
-        assertThat(build).contains("operator-lib-bom:" + first(VERSION, "bom/pom.xml") + "\"");
+        assertThat(build).contains("operator-lib-bom:" + first(VERSION, "operator-lib/bom/pom.xml") + "\"");
     }
 
     private static List<List<String>> sources() throws IOException {
         var sources = new ArrayList<List<String>>();
-        for (String folder : List.of("docs/src/main/deploy", "consumer", "operator-archetype/src/main/resources")) {
-            try (Stream<Path> all = Files.walk(ROOT.resolve(folder))) {
+        for (String folder : List.of("docs/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
+            try (Stream<Path> all = Files.walk(Checkout.ROOT.resolve(folder))) {
                 for (Path file : all.filter(Files::isRegularFile)
                         .filter(each -> !each.toString().contains("/target/"))
                         .toList()) {
@@ -82,7 +82,7 @@ class ManualTest {
 
     /** A template as it is for the project of the manual's example. */
     private static String generated(String template) throws IOException {
-        return template.replace("@project.version@", first(VERSION, "bom/pom.xml"))
+        return template.replace("@project.version@", first(VERSION, "operator-lib/bom/pom.xml"))
                 .replace("@jib.version@", first(JIB, "pom.xml"))
                 .replace("${package}.${kind}Operator", "com.example.site.SiteOperator")
                 .replace("${artifactId}", "site-operator")
@@ -90,7 +90,7 @@ class ManualTest {
     }
 
     private static String first(Pattern pattern, String file) throws IOException {
-        return matches(pattern, Files.readString(ROOT.resolve(file))).get(0).group(1);
+        return matches(pattern, Files.readString(Checkout.ROOT.resolve(file))).get(0).group(1);
     }
 
     private static List<MatchResult> matches(Pattern pattern, String text) {

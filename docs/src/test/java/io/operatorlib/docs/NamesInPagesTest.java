@@ -1,6 +1,6 @@
 package io.operatorlib.docs;
 
-import static io.operatorlib.docs.Repository.ROOT;
+import static testsupport.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,7 +33,7 @@ class NamesInPagesTest {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--([a-z][a-z-]+)");
     private static final Pattern FILE = Pattern.compile("(?<![\\w/.:@-])((?:\\w[\\w.-]*/)+[\\w.-]+)");
     private static final Pattern TESTS = Pattern.compile("-D(?:it\\.)?test='?([\\w,*]+)");
-    private static final Pattern MODULES = Pattern.compile("-pl ([\\w,-]+)");
+    private static final Pattern MODULES = Pattern.compile("-pl ([\\w,:-]+)");
 
     /** Names of programs, standards and other projects. */
     private static final Set<String> ELSEWHERE = Set.of("ControllerManager", "HTTPS_PROXY", "NullPointerException");
@@ -178,7 +178,7 @@ class NamesInPagesTest {
                                     .forEach(missing::add);
                             all(MODULES, command).stream()
                                     .filter(module ->
-                                            !Files.exists(ROOT.resolve(module).resolve("pom.xml")))
+                                            !module.startsWith(":") || !everything.contains("\n  <artifactId>" + module.substring(1) + "<"))
                                     .forEach(missing::add);
                             return missing.stream();
                         })
@@ -194,7 +194,7 @@ class NamesInPagesTest {
 
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
-        String pom = Files.readString(ROOT.resolve("bom/pom.xml")) + Files.readString(ROOT.resolve("pom.xml"));
+        String pom = Files.readString(ROOT.resolve("operator-lib/bom/pom.xml")) + Files.readString(ROOT.resolve("pom.xml"));
         var project = Pattern.compile("<version>(.*?)</version>").matcher(pom);
         assertThat(project.find()).isTrue();
         var ours = Pattern.compile("io.operatorlib</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>(.*?)<"

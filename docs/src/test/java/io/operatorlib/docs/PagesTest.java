@@ -1,5 +1,6 @@
 package io.operatorlib.docs;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
  * {@code // region name} and {@code // endregion}, letter by letter but for the indentation. A region may contain others.
  */
 class PagesTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
     private static final Pattern REGION_LINE = Pattern.compile("^ *// (region [\\w-]+|endregion)$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(#[^)]*)?\\)");
@@ -37,7 +37,7 @@ class PagesTest {
             var matcher = JAVA_BLOCK.matcher(Files.readString(page));
             while (matcher.find()) {
                 assertThat(regions)
-                        .as("a Java block of %s", ROOT.relativize(page))
+                        .as("a Java block of %s", Checkout.ROOT.relativize(page))
                         .contains(matcher.group(1).stripIndent().strip());
             }
         }
@@ -65,15 +65,15 @@ class PagesTest {
         for (Path page : files(".md")) {
             String text = Repository.prose(Files.readString(page)).replaceAll("`[^`\n]*`", "code");
             assertThat(text.lines().filter(line -> line.startsWith("# ")))
-                    .as("titles of %s", ROOT.relativize(page))
+                    .as("titles of %s", Checkout.ROOT.relativize(page))
                     .hasSize(1);
             var links = LINK.matcher(text);
             while (links.find()) {
                 Path target = links.group(1).isEmpty() ? page : page.resolveSibling(links.group(1));
-                assertThat(target).as("a link of %s", ROOT.relativize(page)).exists();
+                assertThat(target).as("a link of %s", Checkout.ROOT.relativize(page)).exists();
                 if (links.group(2) != null) {
                     assertThat(anchors(target))
-                            .as("headings of %s, to one of which %s links", links.group(1), ROOT.relativize(page))
+                            .as("headings of %s, to one of which %s links", links.group(1), Checkout.ROOT.relativize(page))
                             .contains(links.group(2).substring(1));
                 }
             }
@@ -94,9 +94,9 @@ class PagesTest {
 
     @Test
     void everyPageIsInTheIndex() throws IOException {
-        String index = Files.readString(ROOT.resolve("docs/README.md"));
+        String index = Files.readString(Checkout.file("docs/README.md"));
         for (Path page : files(".md")) {
-            Path path = ROOT.resolve("docs").relativize(page);
+            Path path = Checkout.file("docs").relativize(page);
             if (!path.startsWith("..") && path.getNameCount() == 2) {
                 assertThat(index).as("docs/README.md").contains("](" + path + ")");
             }
@@ -109,7 +109,7 @@ class PagesTest {
             var links = CLASS_LINK.matcher(Files.readString(page));
             while (links.find()) {
                 assertThat(links.group(2))
-                        .as("the class %s of %s", links.group(1), ROOT.relativize(page))
+                        .as("the class %s of %s", links.group(1), Checkout.ROOT.relativize(page))
                         .endsWith("/" + links.group(1) + ".java");
             }
         }
@@ -117,14 +117,14 @@ class PagesTest {
 
     @Test
     void theReadmeShowsAWholeOperatorInFewLines() throws IOException {
-        var block = JAVA_BLOCK.matcher(Files.readString(ROOT.resolve("README.md")));
+        var block = JAVA_BLOCK.matcher(Files.readString(Checkout.file("README.md")));
         assertThat(block.find()).isTrue();
         assertThat(block.group(1)).contains("public static void main");
         assertThat(block.group(1).lines()).hasSizeLessThan(LINES_OF_A_WHOLE_OPERATOR);
-        assertThat(ROOT.resolve("operator-lib/src/main/javadoc/overview.html"))
+        assertThat(Checkout.file("operator-lib/src/main/javadoc/overview.html"))
                 .content()
                 .contains(block.group(1));
-        assertThat(ROOT.resolve("consumer/plain/src/main/java/com/example/greeting/GreetingOperator.java"))
+        assertThat(Checkout.file("docs/samples/plain/src/main/java/com/example/greeting/GreetingOperator.java"))
                 .content()
                 .contains(block.group(1));
     }
@@ -132,7 +132,7 @@ class PagesTest {
     private static List<Path> files(String ending) throws IOException {
         return Repository.files().stream()
                 .filter(file -> file.toString().endsWith(ending))
-                .map(ROOT::resolve)
+                .map(Checkout.ROOT::resolve)
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.docs;
 
+import static testsupport.Checkout.ROOT;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -26,8 +27,6 @@ import java.util.stream.Stream;
  * @param others manifests, poms, scripts and resources, by their path
  */
 record Repository(Map<Path, String> pages, Map<Path, String> java, Map<Path, String> others) {
-    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
     private static final Pattern FENCED = Pattern.compile("(?ms)^```.*?^```$");
 
     /** A string is matched first, so that the slashes of a URL are no comment. */

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class ConditionsPageTest {
     @Test
     void thePageHasEachReasonOnce() throws IOException {
-        var page = Files.readString(Path.of("../docs/etcd-operator/conditions.md"));
+        var page = Files.readString(Checkout.file("docs/etcd-operator/conditions.md"));
         for (Reason reason : Reason.values()) {
             assertThat(page.split("\n\\| `" + reason.code() + "` \\|", -1))
                     .as(reason.code())

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import testsupport.Checkout;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +22,7 @@ import org.yaml.snakeyaml.Yaml;
 /** The install manifest against the code. */
 final class InstallManifestTest {
     private static final Path INSTALL = Path.of("deploy/install.yaml");
-    private static final Path PAGE = Path.of("../docs/etcd-operator/install.md");
+    private static final Path PAGE = Checkout.file("docs/etcd-operator/install.md");
     private static final Path CHARTS_DEFINITIONS = Path.of("deploy/chart/crds");
 
     @Test

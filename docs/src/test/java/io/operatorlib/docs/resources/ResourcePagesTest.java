@@ -1,5 +1,6 @@
 package io.operatorlib.docs.resources;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -26,7 +27,7 @@ class ResourcePagesTest {
 
     private static final String WRITE = "operatorlib.pages.write";
 
-    private static final String COMMAND = "mvn -q -Dfast -pl docs -am test -Dtest=ResourcePagesTest"
+    private static final String COMMAND = "mvn -q -Dfast -pl :docs -am test -Dtest=ResourcePagesTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -D" + WRITE + "=true";
 
     private static final Pattern FIELD = Pattern.compile("`((?:spec|status)(?:\\.\\w+)+)`");
@@ -38,7 +39,7 @@ class ResourcePagesTest {
             "PostgresCluster", "contributing/postgres-configuration.md");
 
     static Stream<CustomResource> resources() throws IOException {
-        var all = new ArrayList<>(CustomResource.in(Path.of("../etcd-operator/deploy/install.yaml")));
+        var all = new ArrayList<>(CustomResource.in(Checkout.file("etcd-operator/deploy/install.yaml")));
         all.add(CustomResource.of(
                 JsonParser.parseString(PostgresCluster.CRD.json()).getAsJsonObject()));
         assertThat(all).extracting(CustomResource::kind).containsExactlyInAnyOrderElementsOf(PAGES.keySet());

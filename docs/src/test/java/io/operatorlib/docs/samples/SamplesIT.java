@@ -160,7 +160,7 @@ class SamplesIT {
     }
 
     private static Path built(String sample) {
-        return Path.of("target/consumer", sample, "target");
+        return Path.of("target/samples", sample, "target");
     }
 
     private static List<String> libraries(String sample) throws IOException {

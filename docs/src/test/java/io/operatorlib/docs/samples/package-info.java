@@ -1,4 +1,4 @@
-/** Runs the sample applications of {@code consumer}, which are built from the installed artifacts. */
+/** Runs the sample applications of {@code docs/samples}, which are built from the installed artifacts. */
 @NullMarked
 package io.operatorlib.docs.samples;
 

@@ -1,5 +1,6 @@
 package io.operatorlib.docs.tutorial;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // they wait more than they work
 class TutorialIT {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final boolean NEWCOMER = Boolean.getBoolean("operatorlib.newcomer");
 
     /** Maven 3.8 uses sun.misc.Unsafe, of which Java 24 and later complain in the output of each command. */
@@ -44,20 +44,20 @@ class TutorialIT {
         String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
         if (NEWCOMER) {
             Path clone = place.resolve("clone");
-            var git = List.of("git", "clone", "-q", ROOT.toString(), clone.toString());
+            var git = List.of("git", "clone", "-q", Checkout.ROOT.toString(), clone.toString());
             assertThat(new ProcessBuilder(git).inheritIO().start().waitFor()).isZero();
             follow("getting-started/first-operator", place, place.resolve("work"), clone, Map.of("MAVEN_OPTS", maven));
             return;
         }
         // third-party libraries come from this machine's repository first
-        Files.copy(Path.of("target/consumer/interpolated-consumer-settings.xml"), settings);
+        Files.copy(Path.of("target/samples/interpolated-settings.xml"), settings);
         maven += " -Dmaven.repo.local=" + Path.of("target/repository").toAbsolutePath();
-        follow("getting-started/first-operator", place, place.resolve("work"), ROOT, Map.of("MAVEN_OPTS", maven));
+        follow("getting-started/first-operator", place, place.resolve("work"), Checkout.ROOT, Map.of("MAVEN_OPTS", maven));
     }
 
     @Test
     void runEtcd(@TempDir Path place) throws Exception {
-        if (!Files.isDirectory(ROOT.resolve("etcd-quickstart/target/lib"))) {
+        if (!Files.isDirectory(Checkout.file("etcd-operator/demo/target/lib"))) {
             LEFT_OUT.add("docs/etcd-operator/tutorial.md: build etcd-quickstart too");
             return;
         }
@@ -66,8 +66,8 @@ class TutorialIT {
         follow(
                 "etcd-operator/tutorial",
                 place,
-                ROOT,
-                ROOT,
+                Checkout.ROOT,
+                Checkout.ROOT,
                 Map.of("OPERATORLIB_BUILT", "yes", "OPERATORLIB_CACHE", cache));
     }
 
@@ -77,7 +77,7 @@ class TutorialIT {
             LEFT_OUT.add("docs/" + name + ".md: put kubectl and mvn on the PATH");
             return;
         }
-        var page = Page.read(ROOT.resolve("docs/" + name + ".md"));
+        var page = Page.read(Checkout.file("docs/" + name + ".md"));
         try (var reader = new Reader(place, folder, clone, machine)) {
             reader.follow(NEWCOMER ? page : page.withoutClone());
         } finally {

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.apiproxy;
 
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import testsupport.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -10,7 +12,6 @@ import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.testing.crd.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,28 +34,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 class OperatorBehindProxyTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("an operator behind a proxy");
-
     /** They wait most of their time. */
     private static final int AT_ONCE = 6;
 
     private static final List<Integer> EVENTS = List.of(0, 2);
 
-    /** On a real kube-apiserver; where there is none, our own stands in. */
     @Test
-    void itComesToTheSameEndWhateverHappensOnItsWay(@TempDir Path folder) throws Exception {
-        Path kubeconfig = folder.resolve("kubeconfig");
-        var real = REAL.server();
-        if (real.isPresent()) {
-            Files.writeString(kubeconfig, real.get().kubeconfig());
-            comesToTheSameEnd("kube-apiserver", kubeconfig, real.get().api());
-            return;
-        }
-        var server = ApiServer.create(new RealScheduler());
-        try (var https = ApiServerHttps.start(server, new RealScheduler(), ApiServerHttps.Listen.loopback())) {
-            https.writeKubeconfig(kubeconfig);
-            comesToTheSameEnd("double", kubeconfig, server.as(Caller.ADMIN));
+    void theEndStateIsTheSameAfterEveryFault(@TempDir Path folder) throws Exception {
+        try (var real = new KubeApiServerProcess(Programs.kubernetes())) {
+            Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), real.kubeconfig());
+            comesToTheSameEnd("kube-apiserver", kubeconfig, real.api());
         }
     }
 

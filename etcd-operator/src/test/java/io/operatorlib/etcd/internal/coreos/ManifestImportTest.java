@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.coreos;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -89,7 +90,7 @@ class ManifestImportTest {
 
     @Test
     void thePageShowsTheCurrentOutput() throws IOException {
-        String page = Files.readString(Path.of("../docs/etcd-operator/migrate-from-coreos.md"));
+        String page = Files.readString(Checkout.file("docs/etcd-operator/migrate-from-coreos.md"));
         var imported = ManifestImport.of("""
                 apiVersion: etcd.database.coreos.com/v1beta2
                 kind: EtcdCluster

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Measure;
@@ -58,7 +59,7 @@ final class ClusterGaugesTest {
 
     @Test
     void thePageDescribesEveryGauge() throws IOException {
-        var page = Files.readString(Path.of("../docs/etcd-operator/monitoring.md"));
+        var page = Files.readString(Checkout.file("docs/etcd-operator/monitoring.md"));
         var status = new EtcdClusterStatus("Running", 0, 0, null, null, null, null, List.of());
         for (Measure measure : ClusterGauges.of(cluster(status))) {
             assertThat(page).contains("| `" + measure.name().replace('.', '_') + "` |");

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class SnapshotsPageTest {
     @Test
     void thePageHasEachReasonOnce() throws IOException {
-        var page = Files.readString(Path.of("../docs/etcd-operator/snapshots.md"));
+        var page = Files.readString(Checkout.file("docs/etcd-operator/snapshots.md"));
         for (Reason reason : Reason.values()) {
             assertThat(page.split("\n\\| `" + reason + "` \\|", -1))
                     .as(reason.name())

@@ -1,0 +1,80 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.operatorlib</groupId>
+    <artifactId>operator-lib-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>operator-lib-spring-boot-test</artifactId>
+  <name>operator-lib Spring Boot test slice</name>
+  <description>Runs the operator of a Spring Boot application in a simulated cluster.</description>
+
+  <properties>
+    <module.name>io.operatorlib.spring.test</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-apiserver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-simulation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+
+    <!-- the application brings its own version of Spring Boot -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,5 +1,0 @@
-/** Tests of the operator as a whole: start, stop, leader election, permissions and diagnostics. */
-@NullMarked
-package io.operatorlib.testing.engine.operator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,0 @@
-/** Leader election, in the simulation and in real processes. */
-@org.jspecify.annotations.NullMarked
-package io.operatorlib.testing.leader;

@@ -1,0 +1,253 @@
+package io.operatorlib.enginetests.admission;
+
+import static io.operatorlib.enginetests.admission.WebsiteAdmission.CONFIGURATION;
+import static io.operatorlib.enginetests.admission.WebsiteAdmission.KEPT;
+import static io.operatorlib.enginetests.admission.WebsiteAdmission.NAME;
+import static io.operatorlib.enginetests.admission.WebsiteAdmission.WEBHOOK;
+import static io.operatorlib.enginetests.admission.WebsiteAdmission.WEBSITES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Operator;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.admission.Verdict;
+import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.http.WebhookListener;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.tls.Pem;
+import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionRules;
+import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.enginetests.conversion.Websites;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The production webhook manager in virtual time. Only the socket is replaced: each call checks the certificates. */
+class AdmissionInSimulationTest {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final ConversionServer SERVER =
+            ConversionServer.behindService(NAME).namespace("default");
+
+    private final Sim sim = Sim.seeded(1);
+    private final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+    private final KubeClient client = new KubeClient(cluster.server().as(Caller.ADMIN));
+    private final WebsiteAdmission user = new WebsiteAdmission(cluster.server().as(Caller.ADMIN));
+    private final List<Replica> replicas = new ArrayList<>();
+    private final Set<X509Certificate> authorities = new HashSet<>();
+
+    private final class Replica implements WebhookListener {
+        private final Map<String, UnaryOperator<String>> answers;
+        private List<X509Certificate> chain = List.of();
+
+        Replica(Map<String, UnaryOperator<String>> answers) {
+            this.answers = answers;
+            replicas.add(this);
+        }
+
+        @Override
+        public InetSocketAddress address() {
+            return InetSocketAddress.createUnresolved(NAME, ConversionServer.PORT);
+        }
+
+        @Override
+        public void serve(PrivateKey key, List<X509Certificate> served) {
+            chain = served;
+        }
+
+        @Override
+        public void close() {
+            replicas.remove(this);
+        }
+    }
+
+    @BeforeEach
+    void connect() {
+        cluster.server().webhooks(this::call);
+        cluster.create(Json.parse(Crd.hub(Websites.V2).json()));
+    }
+
+    @AfterEach
+    void end() {
+        sim.close();
+    }
+
+    private String call(JsonObject config, String review) throws IOException {
+        if (replicas.isEmpty()) {
+            throw new IOException("no endpoints available");
+        }
+        Collections.rotate(replicas, 1);
+        X509Certificate served = replicas.get(0).chain.get(0);
+        assertThat(served.getNotAfter().toInstant()).isAfter(sim.scheduler().now());
+        authorities.add(Pem.certificates(WebsiteAdmission.decoded(config, "caBundle")).stream()
+                .filter(authority -> signs(authority, served))
+                .findFirst()
+                .orElseThrow(() -> new IOException("unknown authority")));
+        return Objects.requireNonNull(replicas.get(0).answers.get(Json.text(config, "service", "path")))
+                .apply(review);
+    }
+
+    private static boolean signs(X509Certificate authority, X509Certificate served) {
+        try {
+            served.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private ConversionWebhookManager start(ConversionServer server, AdmissionWebhook<?> webhook) {
+        return start(server, new AdmissionRules(NAME, List.of(webhook), List.of(), Map.of()));
+    }
+
+    private ConversionWebhookManager start(ConversionServer server, AdmissionRules rules) {
+        var api = sim.client(cluster.server().as(SimCluster.OPERATOR));
+        var manager = new ConversionWebhookManager(
+                server, rules, api, sim.scheduler(), List.of(), Replica::new, ConversionWebhookManager.USUAL);
+        sim.pass(Duration.ofSeconds(2));
+        return manager;
+    }
+
+    @Test
+    void twoReplicasRefuseAndDefaultThroughSeveralRenewalsOfTheirAuthority() {
+        var server = SERVER.validity(Duration.ofMinutes(3), Duration.ofMinutes(2));
+        var both = List.of(start(server, WEBHOOK), start(server, WEBHOOK));
+        user.createKept();
+        while (sim.elapsed().toMinutes() < 5) {
+            user.assertRefusesAndDefaults();
+            assertThat(both).allMatch(ConversionWebhookManager::ready);
+            sim.pass(Duration.ofSeconds(3));
+        }
+        assertThat(authorities).hasSize(3);
+    }
+
+    @Test
+    void certificatesAreRenewedWhileAnotherControllerKeepsEditingAConfiguration() {
+        start(SERVER.validity(Duration.ofMinutes(3), Duration.ofMinutes(2)), WEBHOOK);
+        var edit = Json.parse("{patch: [{op: add, path: '/webhooks/0/timeoutSeconds', value: 5}]}")
+                .getAsJsonArray("patch");
+        while (sim.elapsed().toMinutes() < 3) {
+            client.jsonPatch(AdmissionPhase.VALIDATE.kind(), CONFIGURATION, "", edit, "other");
+            assertThat(user.enforced()).isTrue();
+            sim.pass(Duration.ofSeconds(3));
+        }
+        assertThat(authorities).hasSize(2);
+    }
+
+    @Test
+    void withoutAReplicaOnlyChangesOfSpecsAreBlocked() {
+        var only = start(SERVER, WEBHOOK);
+        user.createKept();
+        only.close();
+        user.assertOnlySpecsAreBlocked();
+    }
+
+    @Test
+    void aWebhookThatFailsOpenBlocksNothingWithoutAReplica() {
+        var only = start(SERVER, WEBHOOK.failOpen());
+        assertThat(user.enforced()).isTrue();
+        only.close();
+        assertThat(user.create(WEBSITES, "even", "{replicas: 2}")).isEqualTo(Json.parse("{replicas: 2}"));
+    }
+
+    @Test
+    void configurationsAreRepairedAndOtherwiseNotWritten() {
+        start(SERVER, WEBHOOK);
+        int writes = cluster.mutationsByOperator().size();
+        client.delete(AdmissionPhase.VALIDATE.kind(), CONFIGURATION, DeleteOptions.DEFAULT);
+        client.mergePatch(AdmissionPhase.DEFAULT.kind(), CONFIGURATION, Json.parse("{webhooks: []}"), "user");
+        sim.pass(SOON);
+        user.createKept();
+        user.assertRefusesAndDefaults();
+        assertThat(cluster.mutationsByOperator()).hasSize(writes + 2);
+    }
+
+    @Test
+    void aReleaseWithoutDefaultsRemovesThatWebhook() {
+        start(SERVER, WEBHOOK).close();
+        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(request -> Verdict.allow()));
+        assertThat(Json.list(client.get(AdmissionPhase.DEFAULT.kind(), CONFIGURATION), "webhooks"))
+                .isEmpty();
+    }
+
+    @Test
+    void aSecondInstallationWithTheSameNameTakesNothingOver() {
+        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(request -> Verdict.allow()));
+        int writes = cluster.mutationsByOperator().size();
+        var second = start(SERVER.namespace("kube-public"), WEBHOOK);
+        assertThat(second.ready()).isFalse();
+        assertThat(second.problems())
+                .singleElement()
+                .asString()
+                .contains("belongs to an operator in the namespace default");
+        assertThat(cluster.mutationsByOperator().stream().skip(writes))
+                .extracting(LoggedRequest::resource)
+                .containsExactly("secrets");
+    }
+
+    @Test
+    void onlyTheNamespacesOfTheOperatorAreChecked() {
+        var elsewhere = start(SERVER, new AdmissionRules(NAME, List.of(WEBHOOK), List.of("other"), Map.of()));
+        assertThat(user.enforced()).isFalse();
+        elsewhere.close();
+        start(SERVER, new AdmissionRules(NAME, List.of(WEBHOOK), List.of("default"), Map.of("team", "web")));
+        assertThat(user.enforced()).isFalse();
+        cluster.patch("/api/v1/namespaces/default", "{\"metadata\": {\"labels\": {\"team\": \"web\"}}}");
+        assertThat(user.enforced()).isTrue();
+    }
+
+    @Test
+    void anObjectThatIsOlderThanTheRulesGetsAndLosesItsFinalizer() {
+        user.create(WEBSITES, KEPT.name(), "{replicas: 2}");
+        cluster.server().admission(WEBHOOK);
+        assertThat(user.enforced()).isTrue();
+        cluster.replicas(ports -> WebsiteAdmission.operator(SERVER).start(ports.environment()));
+        sim.eventually(SOON, "the finalizer is stored", user::keptHasFinalizer);
+        assertThat(Json.object(client.get(WEBSITES, KEPT), "spec")).isEqualTo(Json.parse("{replicas: 2}"));
+        cluster.delete(WEBSITES.path(KEPT));
+        sim.eventually(SOON, "it is gone", () -> client.find(WEBSITES, KEPT).isEmpty());
+    }
+
+    @Test
+    void objectsOfAnotherVersionAreConvertedForTheWebhook() {
+        var conversions = ConversionReviews.of(List.of(Websites.CONVERSION));
+        cluster.server().admission(WEBHOOK);
+        cluster.server().webhooks((config, review) -> conversions.answer(review));
+        cluster.apply(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + Websites.CRD.name(),
+                ConversionWebhookManager.declared(SERVER.converting(Websites.CONVERSION), Websites.CRD)
+                        .json());
+        user.assertOldVersionIsAdmittedToo();
+    }
+
+    @Test
+    void anOperatorWithoutAWebhookServerSaysWhatToAdd() {
+        assertThatThrownBy(() -> Operator.named(NAME)
+                        .admission(WEBHOOK)
+                        .serve(sim.ports().environment()))
+                .hasMessageContaining("add .webhookServer(");
+    }
+}

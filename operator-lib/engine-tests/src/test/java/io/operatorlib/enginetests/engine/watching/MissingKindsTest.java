@@ -1,0 +1,112 @@
+package io.operatorlib.enginetests.engine.watching;
+
+import static io.operatorlib.enginetests.engine.watching.OtherKinds.CRDS;
+import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITOR;
+import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITORS;
+import static io.operatorlib.enginetests.engine.watching.OtherKinds.installMonitors;
+import static io.operatorlib.enginetests.engine.watching.OtherKinds.monitor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.enginetests.engine.World;
+import io.operatorlib.enginetests.engine.World.GreetingSpec;
+import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** A controller whose children have a kind that is not installed yet, or was removed. */
+class MissingKindsTest {
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private static V1ConfigMap page(Observed<GreetingSpec, GreetingStatus> seen) {
+        return new V1ConfigMap()
+                .metadata(seen.childMeta("page"))
+                .data(Map.of("text", String.valueOf(seen.spec().text())));
+    }
+
+    @Test
+    void aKindThatIsInstalledLaterOrRemovedIsNamedAndStopsNothingElse() {
+        try (var world = new World()) {
+            var served = new TreeSet<Boolean>();
+            world.start(Controller.of(World.GREETING)
+                    .owns(MONITOR)
+                    .owns(V1ConfigMap.class)
+                    .reconcile(seen -> {
+                        served.add(seen.served(MONITOR));
+                        return Plan.of(new GreetingStatus(seen.owned(MONITOR).size()))
+                                .apply(monitor(seen))
+                                .apply(page(seen));
+                    }));
+            world.greet("hello", "one");
+            world.sim.eventually(World.SOON, "what is missing is named", () -> missing(world, "Redis"));
+            assertThat(world.map("hello-page")).isPresent();
+            assertThat(world.running.get(0).ready()).isTrue();
+            assertThat(world.running.get(0).problems()).isEmpty();
+            assertThat(served).containsExactly(false);
+
+            installMonitors(world);
+            world.settle("hello");
+            assertThat(world.find(MONITORS + "/hello-monitor")).isPresent();
+            world.sim.eventually(World.SOON, "it is observed", () -> served.contains(true));
+            world.sim.pass(World.SOON);
+            world.sim.quiet(LONG);
+
+            world.delete(CRDS + "/redis.monitoring.example.com");
+            world.sim.eventually(Duration.ofMinutes(1), "it is named again", () -> missing(world, "Redis"));
+            assertThat(world.running.get(0).ready()).isTrue();
+            world.patchGreeting("hello", "{'spec':{'text':'two'}}");
+            world.sim.eventually(
+                    World.SOON,
+                    "the rest works on",
+                    () -> Json.text(world.map("hello-page").orElseThrow(), "data", "text")
+                            .equals("two"));
+
+            installMonitors(world);
+            world.settle("hello");
+            assertThat(world.find(MONITORS + "/hello-monitor")).isPresent();
+        }
+    }
+
+    private static boolean missing(World world, String kind) {
+        return world.conditionObject("hello", "Reconciled")
+                .filter(condition -> Json.text(condition, "reason").equals("KindNotServed")
+                        && Json.text(condition, "message").contains(kind))
+                .isPresent();
+    }
+
+    @Test
+    void aFinalizerIsRemovedThoughTheKindOfAChildIsGone() {
+        try (var world = new World()) {
+            installMonitors(world);
+            world.start(Controller.of(World.GREETING)
+                    .owns(MONITOR)
+                    .finalizer("example.com/monitor")
+                    .reconcile(seen -> {
+                        if (!seen.deleting()) {
+                            return Plan.of(new GreetingStatus(1))
+                                    .finalizer("example.com/monitor")
+                                    .apply(monitor(seen));
+                        }
+                        Plan<GreetingStatus> plan = Plan.withoutStatus();
+                        for (var each : seen.owned(MONITOR)) {
+                            plan = plan.delete(each);
+                        }
+                        return plan;
+                    }));
+            world.greet("hello", "one");
+            world.settle("hello");
+            world.delete(CRDS + "/redis.monitoring.example.com");
+            world.deleteGreeting("hello");
+            world.sim.eventually(
+                    Duration.ofMinutes(1),
+                    "it is gone",
+                    () -> world.greeting("hello").isEmpty());
+        }
+    }
+}

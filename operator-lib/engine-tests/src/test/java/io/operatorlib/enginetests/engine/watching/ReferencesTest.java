@@ -1,0 +1,99 @@
+package io.operatorlib.enginetests.engine.watching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.engine.World;
+import io.operatorlib.enginetests.engine.World.GreetingSpec;
+import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class ReferencesTest {
+    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+
+    record Password(String text) {}
+
+    record Login() implements ExternalAction {}
+
+    /** Each greeting names a Secret in its text. */
+    private static Controller<GreetingSpec, GreetingStatus> reading(List<ExternalState<Password>> seen) {
+        return Controller.of(World.GREETING)
+                .reads(
+                        V1Secret.class,
+                        Password.class,
+                        (from, secrets) -> secrets.apply(
+                                        Objects.requireNonNull(from.spec().text()))
+                                .map(ReferencesTest::password)
+                                .orElseThrow(() -> new IllegalStateException(
+                                        "there is no Secret " + from.spec().text())))
+                .handles(Login.class, (login, from, context) -> {})
+                .reconcile(from -> {
+                    var password = from.externalState(Password.class);
+                    seen.add(password);
+                    var plan = Plan.of(new GreetingStatus(
+                            password.known().map(known -> known.text().length()).orElse(0)));
+                    return password.known().isPresent() ? plan.run(new Login()) : plan;
+                });
+    }
+
+    private static Password password(V1Secret secret) {
+        return new Password(
+                new String(Objects.requireNonNull(secret.getData()).get("password"), StandardCharsets.UTF_8));
+    }
+
+    private static void secret(World world, String password) {
+        world.post(SECRETS, "{'metadata':{'name':'login'},'stringData':{'password':'" + password + "'}}");
+    }
+
+    @Test
+    void aSecretThatAResourceNamesIsReadAndItsChangesAreNoticed() {
+        try (var world = new World()) {
+            var seen = new ArrayList<ExternalState<Password>>();
+            world.start(reading(seen));
+            world.greet("hello", "login");
+            world.sim.eventually(
+                    World.SOON,
+                    "its absence is noticed",
+                    () -> seen.contains(ExternalState.unknown("there is no Secret login")));
+            secret(world, "one");
+            world.sim.eventually(
+                    World.SOON,
+                    "its creation is noticed",
+                    () -> seen.contains(ExternalState.known(new Password("one"))));
+            world.patch(SECRETS + "/login", "{'stringData':{'password':'two'}}");
+            world.sim.eventually(
+                    World.SOON, "its change is noticed", () -> seen.contains(ExternalState.known(new Password("two"))));
+        }
+    }
+
+    @Test
+    void anExternalActionDoesNotMakeItUnknown() {
+        try (var world = new World()) {
+            var seen = new ArrayList<ExternalState<Password>>();
+            secret(world, "one");
+            world.start(reading(seen));
+            world.greet("hello", "login");
+            world.sim.pass(Duration.ofMinutes(1));
+            assertThat(seen).endsWith(ExternalState.known(new Password("one")));
+            assertThat(seen.subList(1, seen.size())).containsOnly(ExternalState.known(new Password("one")));
+        }
+    }
+
+    @Test
+    void theOperatorNeedsThePermissionToGetTheObjectsOnly() {
+        assertThat(Operator.named("greeter")
+                        .controller(reading(new ArrayList<>()))
+                        .rbacManifests())
+                .contains("  resources: [secrets]\n  verbs: [get]\n");
+    }
+}

@@ -1,0 +1,119 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.operatorlib</groupId>
+    <artifactId>operator-lib-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>benchmarks</artifactId>
+  <name>benchmarks</name>
+  <description>One small operator, three ways, side by side. Asserts nothing.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- a main class of this module; docs/project/benchmarks.md lists them -->
+    <benchmark>SideBySide</benchmark>
+    <resources>2000</resources>
+    <idle>20</idle>
+    <servers>double</servers>
+    <libraries>operator-lib,client-java-extended,JOSDK</libraries>
+    <options>-XX:+UseSerialGC -Xmx512m</options>
+    <archive>false</archive>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-testing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java-extended</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>simpleclient</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.javaoperatorsdk</groupId>
+      <artifactId>operator-framework</artifactId>
+      <version>${josdk.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>org.openjdk.jmh</groupId>
+              <artifactId>jmh-generator-annprocess</artifactId>
+              <version>${jmh.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- Every build compiles the benchmarks; only this profile runs one. -->
+    <profile>
+      <id>benchmarks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-Dresources=${resources}</argument>
+                <argument>-Didle=${idle}</argument>
+                <argument>-Dservers=${servers}</argument>
+                <argument>-Dlibraries=${libraries}</argument>
+                <argument>-Doptions=${options}</argument>
+                <argument>-Darchive=${archive}</argument>
+                <argument>-Djar=${project.build.directory}/${project.build.finalName}.jar</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>io.operatorlib.benchmarks.${benchmark}</argument>
+              </arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,154 @@
+package compatibility.gate;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A file of {@code tools/compatibility/api}: one line for each thing that users rely on.
+ *
+ * <p>A check fails when a recorded line does not hold any more, and when a new one is not recorded yet. With the
+ * property {@code compatibility.record} it records new lines instead.
+ */
+final class Recorded {
+    private static final String HEADER =
+            "# Users rely on each line. None is ever changed or removed: see tools/compatibility/README.md";
+
+    /** More than a screen hides what to do, which is said below. */
+    private static final int MOST_SHOWN = 50;
+
+    private final Path file;
+    private final Set<String> lines;
+
+    private Recorded(Path file, Collection<String> lines) {
+        this.file = file;
+        this.lines =
+                lines.stream().filter(line -> !line.startsWith("#")).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    static Recorded in(Path file) {
+        try {
+            return new Recorded(file, Files.exists(file) ? Files.readAllLines(file) : List.of());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot read " + file, unreadable);
+        }
+    }
+
+    static Recorded of(Collection<String> lines) {
+        return new Recorded(Path.of("sample.txt"), lines);
+    }
+
+    /**
+     * Checks lines that are never replaced: all that were recorded have to hold.
+     *
+     * @param holding all that holds today
+     * @param today what is to be recorded of it
+     * @param demands lines of today that ask something of users' programs, each with those by which it concerns them
+     */
+    void check(Set<String> holding, Collection<String> today, Map<String, List<String>> demands) {
+        SortedSet<String> all = new TreeSet<>(lines);
+        all.addAll(added(today));
+        update(breaks(holding, today, demands), all);
+    }
+
+    /** What keeps users from a new version; empty when nothing does. */
+    List<String> breaks(Set<String> holding, Collection<String> today, Map<String, List<String>> demands) {
+        TypeVariables before = new TypeVariables(lines);
+        TypeVariables after = new TypeVariables(today);
+        Set<String> recorded = before.numbered(lines);
+        Set<String> held = after.numbered(holding);
+        List<String> breaks = new ArrayList<>();
+        for (String line : lines) {
+            if (!held.contains(before.numbered(line))) {
+                breaks.add("gone or changed: " + line + similar(line, today));
+            }
+        }
+        for (String line : added(today)) {
+            if (after.numbered(demands.getOrDefault(line, List.of())).stream().anyMatch(recorded::contains)) {
+                breaks.add("asks more of users' programs than before: " + line);
+            }
+        }
+        return breaks;
+    }
+
+    private List<String> added(Collection<String> today) {
+        Set<String> recorded = new TypeVariables(lines).numbered(lines);
+        TypeVariables after = new TypeVariables(today);
+        return today.stream()
+                .filter(line -> !recorded.contains(after.numbered(line)))
+                .toList();
+    }
+
+    /** What stands in the line's place today. */
+    private String similar(String line, Collection<String> today) {
+        return added(today).stream()
+                .filter(each -> subject(each).equals(subject(line)))
+                .map(each -> "\n      today: " + each)
+                .collect(Collectors.joining());
+    }
+
+    /** The type or member that the line is about. */
+    private static String subject(String line) {
+        return line.split("[ (:]", 2)[0];
+    }
+
+    /**
+     * Checks lines that others may replace, where these allow all that the recorded ones allow.
+     *
+     * @param judge what the recorded lines allow, and today's do not
+     */
+    void replace(SortedSet<String> today, Function<Collection<String>, List<String>> judge) {
+        update(judge.apply(lines), today);
+    }
+
+    private void update(List<String> breaks, SortedSet<String> next) {
+        if (!breaks.isEmpty()) {
+            throw new AssertionError("tools/compatibility/" + file + ": users rely on what is gone or has changed.\n"
+                    + list(breaks)
+                    + "Restore each. A better name is an addition: the old one stays, and is marked as deprecated.\n"
+                    + "tools/compatibility/README.md says how.");
+        }
+        if (next.equals(lines)) {
+            return;
+        }
+        if (!Boolean.getBoolean("compatibility.record")) {
+            throw new AssertionError("tools/compatibility/" + file + ": not recorded yet.\n"
+                    + list(difference(next))
+                    + "Users will rely on each line in all later versions. Hide what is not for them, and record the rest:\n"
+                    + "  tools/compatibility/record");
+        }
+        List<String> text = new ArrayList<>(List.of(HEADER));
+        text.addAll(next);
+        try {
+            Files.write(file, text);
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException("cannot write " + file, unwritable);
+        }
+    }
+
+    private List<String> difference(SortedSet<String> next) {
+        return Stream.concat(
+                        next.stream().filter(line -> !lines.contains(line)),
+                        lines.stream().filter(line -> !next.contains(line)).map(line -> "replaced: " + line))
+                .toList();
+    }
+
+    private static String list(List<String> lines) {
+        return lines.stream()
+                        .limit(MOST_SHOWN)
+                        .map(line -> "  - " + line + "\n")
+                        .collect(Collectors.joining())
+                + (lines.size() > MOST_SHOWN ? "  and " + (lines.size() - MOST_SHOWN) + " more\n" : "");
+    }
+}

@@ -1,0 +1,113 @@
+package testsupport;
+
+import static testsupport.Prerequisites.require;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The outside programs that tests run. The scripts in {@code tools} find them, and fetch or build them the first time.
+ * Each method ends the test as {@link Prerequisites} does if its program is not available.
+ */
+public final class Programs {
+    /** The result of each command, so that a failed download is not repeated for every test. */
+    private static final Map<List<String>, Found> FOUND = new ConcurrentHashMap<>();
+
+    private record Found(List<Path> paths, String errors) {}
+
+    private Programs() {}
+
+    /** The folder with the etcd that {@code ./quickstart} uses. */
+    public static Path etcd() {
+        return find("etcd", "etcd-binaries").get(0);
+    }
+
+    /** The folder with an etcd of a minor version, for example 5 for 3.5. */
+    public static Path etcd(int minor) {
+        return find("etcd 3." + minor, "etcd-binaries", "--minor", "3." + minor).get(0);
+    }
+
+    /** The folder of {@link #etcd()}, and one with the minor version before or after it. */
+    public static List<Path> etcdPair() {
+        List<Path> pair = find("etcd", "etcd-binaries", "--pair");
+        require(pair.size() == 2, "two consecutive minor versions of etcd: run tools/etcd-binaries --minor 3.N");
+        return pair;
+    }
+
+    /** The folder with kube-apiserver, its etcd, kube-controller-manager and kubectl. */
+    public static Path kubernetes() {
+        return find("kube-apiserver", "kubernetes-binaries").get(0);
+    }
+
+    /** The kubectl of {@link #kubernetes()}. */
+    public static Path kubectl() {
+        Path kubectl = kubernetes().resolve("kubectl");
+        require(Files.isExecutable(kubectl), kubectl.toString());
+        return kubectl;
+    }
+
+    /** The folder with the programs of PostgreSQL. */
+    public static Path postgres() {
+        return find("PostgreSQL", "postgres-binaries").get(0);
+    }
+
+    /** The program versitygw. */
+    public static Path s3Server() {
+        return find("an S3 server", "s3-server").get(0);
+    }
+
+    /** The program helm. */
+    public static Path helm() {
+        return find("helm", "conda-program", "helm").get(0);
+    }
+
+    /** The first of these programs that is on the {@code PATH}. */
+    public static Path onPath(String... names) {
+        Optional<Path> program = Stream.of(names)
+                .flatMap(name -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                        .map(folder -> Path.of(folder, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+        require(program.isPresent(), String.join(" or ", names) + " on the PATH");
+        return program.orElseThrow();
+    }
+
+    private static List<Path> find(String program, String script, String... options) {
+        var command = new ArrayList<>(List.of(Checkout.file("tools/" + script).toString()));
+        command.addAll(List.of(options));
+        Found found = FOUND.computeIfAbsent(command, Programs::run);
+        require(!found.paths().isEmpty(), program + ", which tools/" + script + " did not find:\n" + found.errors());
+        return found.paths();
+    }
+
+    /** Synchronized, because two scripts must not fill the same cache at once. */
+    private static synchronized Found run(List<String> command) {
+        try {
+            Path errors = Files.createTempFile("program", ".log");
+            try {
+                Process script = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+                script.getOutputStream().close();
+                String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                List<Path> paths = script.waitFor() == 0 ? output.lines().map(Path::of).toList() : List.of();
+                return new Found(paths, Files.readString(errors).strip());
+            } finally {
+                Files.delete(errors);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for " + command, e);
+        }
+    }
+}

@@ -187,6 +187,10 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <!-- Java has no such mechanism, so each start of a process fails, with this value in the message -->
+              <jdk.lang.Process.launchMechanism>NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E</jdk.lang.Process.launchMechanism>
+            </systemPropertyVariables>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
             <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
@@ -196,7 +200,6 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <skipITs>${skipTests}</skipITs>
             <trimStackTrace>false</trimStackTrace>
             <!-- these tests wait for other programs, and end before the optimizing compiler pays off -->
             <argLine>@{argLine} ${unsafe.allowed} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</argLine>
@@ -271,6 +274,61 @@
   </build>
 
   <profiles>
+    <!-- Adds the classes named *IT: tests with real etcd, PostgreSQL, S3, kube-apiserver and other programs. -->
+    <profile>
+      <id>integration</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*IT.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Adds the classes named *E2E: the quickstart, the tutorials, the episodes and the sample applications. -->
+    <profile>
+      <id>e2e</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>e2e</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*E2E.java</include>
+                  </includes>
+                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-e2e.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Every jar contains the licence. -->
     <profile>
       <id>licence</id>

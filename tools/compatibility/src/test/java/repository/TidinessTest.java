@@ -1,6 +1,5 @@
 package repository;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,14 +14,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** The size of all Java files and packages, and the layout of the sources of the library and its test tools. */
 class TidinessTest {
     private static final List<Path> SOURCES = Stream.of(
-                    "operator-lib", "operator-lib-testing/apiserver", "operator-lib-testing/simulation", "operator-lib-testing/local-cluster")
+                    "operator-lib",
+                    "operator-lib-testing/apiserver",
+                    "operator-lib-testing/simulation",
+                    "operator-lib-testing/local-cluster")
             .map(module -> Checkout.file(module + "/src/main/java"))
             .toList();
-
 
     /** The limit for every Java file of the repository, tests included: a longer file has more than one job. */
     private static final int MAX_LINES = 400;
@@ -88,7 +90,8 @@ class TidinessTest {
     @Test
     void noPackageOfAnyModuleHasTooManyFiles() {
         Map<Path, Long> files = checkedInJavaFiles(Checkout.ROOT)
-                .collect(Collectors.groupingBy(file -> Checkout.ROOT.relativize(file.getParent()), Collectors.counting()));
+                .collect(Collectors.groupingBy(
+                        file -> Checkout.ROOT.relativize(file.getParent()), Collectors.counting()));
         assertThat(files.keySet().stream().filter(folder -> files.get(folder) > MAX_FILES))
                 .as("packages with more than %d files: split each by responsibility", MAX_FILES)
                 .containsExactlyInAnyOrderElementsOf(PUBLIC_API);

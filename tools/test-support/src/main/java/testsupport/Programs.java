@@ -74,7 +74,8 @@ public final class Programs {
     /** The first of these programs that is on the {@code PATH}. */
     public static Path onPath(String... names) {
         Optional<Path> program = Stream.of(names)
-                .flatMap(name -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .flatMap(name -> Stream.of(
+                                System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                         .map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
@@ -95,10 +96,13 @@ public final class Programs {
         try {
             Path errors = Files.createTempFile("program", ".log");
             try {
-                Process script = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+                Process script = new ProcessBuilder(command)
+                        .redirectError(errors.toFile())
+                        .start();
                 script.getOutputStream().close();
                 String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                List<Path> paths = script.waitFor() == 0 ? output.lines().map(Path::of).toList() : List.of();
+                List<Path> paths =
+                        script.waitFor() == 0 ? output.lines().map(Path::of).toList() : List.of();
                 return new Found(paths, Files.readString(errors).strip());
             } finally {
                 Files.delete(errors);

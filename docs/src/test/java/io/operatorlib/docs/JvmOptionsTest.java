@@ -1,14 +1,13 @@
 package io.operatorlib.docs;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** The manual and the archetype's Jib image have the JVM options that {@code ClassArchive} writes. */
 class JvmOptionsTest {

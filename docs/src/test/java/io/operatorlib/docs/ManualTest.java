@@ -1,6 +1,5 @@
 package io.operatorlib.docs;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /**
  * Holds manifests and build files on the pages of the manual against the files that are tested: the manifest runs on the
@@ -68,7 +68,8 @@ class ManualTest {
 
     private static List<List<String>> sources() throws IOException {
         var sources = new ArrayList<List<String>>();
-        for (String folder : List.of("docs/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
+        for (String folder :
+                List.of("docs/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
             try (Stream<Path> all = Files.walk(Checkout.ROOT.resolve(folder))) {
                 for (Path file : all.filter(Files::isRegularFile)
                         .filter(each -> !each.toString().contains("/target/"))
@@ -90,7 +91,9 @@ class ManualTest {
     }
 
     private static String first(Pattern pattern, String file) throws IOException {
-        return matches(pattern, Files.readString(Checkout.ROOT.resolve(file))).get(0).group(1);
+        return matches(pattern, Files.readString(Checkout.ROOT.resolve(file)))
+                .get(0)
+                .group(1);
     }
 
     private static List<MatchResult> matches(Pattern pattern, String text) {

@@ -1,7 +1,7 @@
 package io.operatorlib.docs;
 
-import static testsupport.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static testsupport.Checkout.ROOT;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -177,8 +177,8 @@ class NamesInPagesTest {
                                                     .noneMatch(type -> type.matches(test.replace("*", ".*"))))
                                     .forEach(missing::add);
                             all(MODULES, command).stream()
-                                    .filter(module ->
-                                            !module.startsWith(":") || !everything.contains("\n  <artifactId>" + module.substring(1) + "<"))
+                                    .filter(module -> !module.startsWith(":")
+                                            || !everything.contains("\n  <artifactId>" + module.substring(1) + "<"))
                                     .forEach(missing::add);
                             return missing.stream();
                         })
@@ -194,7 +194,8 @@ class NamesInPagesTest {
 
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
-        String pom = Files.readString(ROOT.resolve("operator-lib/bom/pom.xml")) + Files.readString(ROOT.resolve("pom.xml"));
+        String pom =
+                Files.readString(ROOT.resolve("operator-lib/bom/pom.xml")) + Files.readString(ROOT.resolve("pom.xml"));
         var project = Pattern.compile("<version>(.*?)</version>").matcher(pom);
         assertThat(project.find()).isTrue();
         var ours = Pattern.compile("io.operatorlib</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>(.*?)<"

@@ -1,6 +1,5 @@
 package io.operatorlib.docs;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /**
  * Holds the pages against the code: a Java block of a page is a region of a compiled file, between
@@ -70,10 +70,14 @@ class PagesTest {
             var links = LINK.matcher(text);
             while (links.find()) {
                 Path target = links.group(1).isEmpty() ? page : page.resolveSibling(links.group(1));
-                assertThat(target).as("a link of %s", Checkout.ROOT.relativize(page)).exists();
+                assertThat(target)
+                        .as("a link of %s", Checkout.ROOT.relativize(page))
+                        .exists();
                 if (links.group(2) != null) {
                     assertThat(anchors(target))
-                            .as("headings of %s, to one of which %s links", links.group(1), Checkout.ROOT.relativize(page))
+                            .as(
+                                    "headings of %s, to one of which %s links",
+                                    links.group(1), Checkout.ROOT.relativize(page))
                             .contains(links.group(2).substring(1));
                 }
             }

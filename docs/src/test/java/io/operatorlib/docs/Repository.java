@@ -1,6 +1,7 @@
 package io.operatorlib.docs;
 
 import static testsupport.Checkout.ROOT;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

@@ -1,12 +1,11 @@
 package io.operatorlib.etcd;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** The page on conditions against the code. */
 final class ConditionsPageTest {

@@ -5,34 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.SkippedTests;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Compares the Helm chart with the install manifest, which must have the same objects. Helm renders the chart if it is installed.
- * This test also renders it itself, so the chart uses only three features of Helm's language: an {@code if} on one value, a value,
+ * Compares the Helm chart with the install manifest, which must have the same objects. {@link HelmChartIT} lets Helm
+ * render the chart. This test renders it itself, so the chart uses only three features of Helm's language: an {@code if} on one value, a value,
  * and {@code toJson} of a value.
  */
 final class HelmChartTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
-    private static final Path CHART = Path.of("deploy/chart");
-    private static final Path INSTALL = Path.of("deploy/install.yaml");
-    private static final String NAMESPACE = "etcd-operator";
+    static final Path CHART = Path.of("deploy/chart");
+    static final Path INSTALL = Path.of("deploy/install.yaml");
+    static final String NAMESPACE = "etcd-operator";
 
     private static final Pattern IF = Pattern.compile("(?ms)^\\{\\{- if \\.(\\S+) }}\\n(.*?)^\\{\\{- end }}\\n");
     private static final Pattern VALUE = Pattern.compile("\\{\\{ (toJson )?\\.(\\S+) }}");
@@ -48,35 +40,6 @@ final class HelmChartTest {
                 .containsExactlyInAnyOrderElementsOf(objects(Files.readString(INSTALL)).stream()
                         .filter(object -> !object.get("kind").getAsString().equals("Namespace"))
                         .toList());
-    }
-
-    @Test
-    void helmRendersTheSameObjectsAsTheInstallManifest() throws Exception {
-        Optional<Path> helm = helm();
-        if (helm.isEmpty()) {
-            SKIPPED.report("the chart rendered by Helm itself: put helm on the PATH");
-            return;
-        }
-        var process = new ProcessBuilder(
-                        helm.get().toString(),
-                        "template",
-                        "etcd-operator",
-                        CHART.toString(),
-                        "--namespace=" + NAMESPACE,
-                        "--include-crds",
-                        "--set=createNamespace=true")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String made = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isZero();
-        assertThat(objects(made)).containsExactlyInAnyOrderElementsOf(objects(Files.readString(INSTALL)));
-    }
-
-    private static Optional<Path> helm() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "helm"))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     private static String rendered(boolean createNamespace) throws IOException {
@@ -129,7 +92,7 @@ final class HelmChartTest {
         return value.isJsonArray() ? !value.getAsJsonArray().isEmpty() : value.getAsBoolean();
     }
 
-    private static List<JsonObject> objects(String manifests) {
+    static List<JsonObject> objects(String manifests) {
         var objects = new ArrayList<JsonObject>();
         for (Object document : new Yaml().loadAll(manifests)) {
             if (document != null) {

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd;
 
-import testsupport.Checkout;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
+import testsupport.Checkout;
 
 /** The install manifest against the code. */
 final class InstallManifestTest {

@@ -1,6 +1,5 @@
 package io.operatorlib.docs.resources;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Checkout;
 
 /** The field tables of the documentation against the CRDs. */
 class ResourcePagesTest {

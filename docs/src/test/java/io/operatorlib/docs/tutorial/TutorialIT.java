@@ -1,6 +1,5 @@
 package io.operatorlib.docs.tutorial;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Checkout;
 
 /**
  * Runs all commands of the tutorials. The steps in a clone are skipped, because the build has installed the library into
@@ -52,7 +52,12 @@ class TutorialIT {
         // third-party libraries come from this machine's repository first
         Files.copy(Path.of("target/samples/interpolated-settings.xml"), settings);
         maven += " -Dmaven.repo.local=" + Path.of("target/repository").toAbsolutePath();
-        follow("getting-started/first-operator", place, place.resolve("work"), Checkout.ROOT, Map.of("MAVEN_OPTS", maven));
+        follow(
+                "getting-started/first-operator",
+                place,
+                place.resolve("work"),
+                Checkout.ROOT,
+                Map.of("MAVEN_OPTS", maven));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.operatorlib.quickstart;
 
-import testsupport.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import testsupport.Checkout;
 
 /** Finds the results of the build and the programs that {@code ./quickstart} uses. */
 public final class BuildOutput {
@@ -15,8 +15,7 @@ public final class BuildOutput {
     /** etcd and the operator, as {@code ./quickstart} finds them. */
     public static LocalPrograms programs() {
         try {
-            var finder = new ProcessBuilder(
-                            Checkout.file("tools/etcd-binaries").toString(), "--pair")
+            var finder = new ProcessBuilder(Checkout.file("tools/etcd-binaries").toString(), "--pair")
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             var folders = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8)

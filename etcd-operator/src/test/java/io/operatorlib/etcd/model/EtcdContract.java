@@ -87,9 +87,8 @@ abstract class EtcdContract extends EtcdFixture {
     void anAcknowledgedWriteIsLostIfAMemberWithoutDataReturnsUnderItsOldId() {
         // M4: why a member without its data is removed, and another one added
         var nodes = IntStream.rangeClosed(1, 3).mapToObj(testbed::node).toList();
-        if (testbed.has(4)) {
-            nodes.forEach(node -> testbed.runs(node, 4));
-        }
+        // newer versions exit, because the only reachable member does not know the cluster version without a quorum
+        nodes.forEach(node -> testbed.runs(node, 4));
         form(nodes);
         testbed.kill(nodes.get(2));
         testbed.await(SOON, "written by two", () -> put(nodes.get(0), "k", "v"));
@@ -99,17 +98,7 @@ abstract class EtcdContract extends EtcdFixture {
         testbed.start(nodes.get(2), nodes, "existing", TOKEN);
         testbed.pass(STARTED);
         testbed.start(nodes.get(1), nodes, "existing", TOKEN);
-        testbed.await(
-                SOON,
-                "both accept writes, or the member without data exits",
-                () -> put(nodes.get(2), "other", "v")
-                        || testbed.exitCode(nodes.get(1)).isPresent());
-        if (testbed.exitCode(nodes.get(1)).isPresent()) {
-            // newer ones exit, because the only reachable member does not know the cluster version without a quorum
-            skipped("that a member which forgot what it acknowledged loses a write: it needs an etcd 3.4, which"
-                    + " tools/etcd-binaries --minor 3.4 did not find");
-            return;
-        }
+        testbed.await(SOON, "both accept writes", () -> put(nodes.get(2), "other", "v"));
         assertThat(get(nodes.get(2), "k")).isEmpty();
         assertNotLinearizable("k");
         writeLostThatTwoAcknowledged();

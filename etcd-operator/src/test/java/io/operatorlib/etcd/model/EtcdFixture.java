@@ -36,9 +36,6 @@ abstract class EtcdFixture {
 
     abstract EtcdTestbed openTestbed() throws Exception;
 
-    /** Reports a test that this machine's etcd does not support. */
-    abstract void skipped(String what);
-
     @BeforeEach
     void begin() throws Exception {
         testbed = openTestbed();

@@ -51,9 +51,6 @@ public interface EtcdTestbed extends AutoCloseable {
      */
     void start(Node node, List<Node> initialCluster, String state, String token, String... flags);
 
-    /** Tells whether members of a minor version can be started, for example 5 for 3.5. */
-    boolean has(int minor);
-
     /** Sets the minor version with which a member starts from now on. */
     void runs(Node node, int minor);
 

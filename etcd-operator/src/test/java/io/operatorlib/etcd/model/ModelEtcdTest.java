@@ -14,11 +14,6 @@ class ModelEtcdTest extends EtcdContract {
     }
 
     @Override
-    void skipped(String what) {
-        throw new AssertionError("the model can do all that etcd can: " + what);
-    }
-
-    @Override
     void writeLostThatTwoAcknowledged() {
         assertThat(modelTestbed.model().violations())
                 .hasSize(2)

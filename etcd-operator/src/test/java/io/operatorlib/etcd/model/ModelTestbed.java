@@ -92,11 +92,6 @@ public final class ModelTestbed implements EtcdTestbed {
     }
 
     @Override
-    public boolean has(int minor) {
-        return true;
-    }
-
-    @Override
     public void runs(Node node, int minor) {
         releases.put(node.name(), new EtcdRelease(minor, 0));
     }

@@ -6,9 +6,4 @@ class ModelUpgradeTest extends UpgradeContract {
     EtcdTestbed openTestbed() {
         return new ModelTestbed(1);
     }
-
-    @Override
-    void skipped(String what) {
-        throw new AssertionError("the model can do all that etcd can: " + what);
-    }
 }

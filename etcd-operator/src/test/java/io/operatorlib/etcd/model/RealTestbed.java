@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.model;
 
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.EtcdBinaries;
 import io.operatorlib.etcd.JetcdEtcd;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import testsupport.Programs;
 
 /** Runs processes of real etcd on loopback addresses. */
 final class RealTestbed implements EtcdTestbed {
@@ -39,7 +39,6 @@ final class RealTestbed implements EtcdTestbed {
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(WRITE).build();
     private final Map<String, Process> processes = new TreeMap<>();
-    private final Map<Integer, Optional<Path>> versions = new TreeMap<>();
     private final Map<String, Path> programs = new TreeMap<>();
 
     /**
@@ -64,8 +63,7 @@ final class RealTestbed implements EtcdTestbed {
         // so that two builds on one machine use different addresses
         long half = ProcessHandle.current().pid() % 120;
         var etcd = new JetcdEtcd();
-        return new RealTestbed(
-                EtcdBinaries.folder().resolve("etcd"), "127." + (64 + half) + "." + number, etcd, etcd::close);
+        return new RealTestbed(Programs.etcd().resolve("etcd"), "127." + (64 + half) + "." + number, etcd, etcd::close);
     }
 
     @Override
@@ -75,17 +73,8 @@ final class RealTestbed implements EtcdTestbed {
     }
 
     @Override
-    public boolean has(int minor) {
-        return folder(minor).isPresent();
-    }
-
-    @Override
     public void runs(Node node, int minor) {
-        programs.put(node.name(), folder(minor).orElseThrow().resolve("etcd"));
-    }
-
-    private Optional<Path> folder(int minor) {
-        return versions.computeIfAbsent(minor, EtcdBinaries::folder);
+        programs.put(node.name(), Programs.etcd(minor).resolve("etcd"));
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,11 +25,13 @@ abstract class UpgradeContract extends EtcdFixture {
     /** A flag that etcd 3.6 and later do not know. */
     private static final String GUARD = "--enable-v2=false";
 
+    private static final int ATTEMPTS = 3;
+
     // ---- upgrades ----
 
     @Test
     void aRollingUpgradeKeepsAllDataAndRaisesTheClusterVersion() {
-        var nodes = form(3, 4, 5, 6, 7);
+        var nodes = formWith(3, 4);
         for (int minor = 5; minor <= 7; minor++) {
             assertThat(put(nodes.get(0), "before " + minor, "v")).isTrue();
             for (var node : nodes) {
@@ -65,19 +66,19 @@ abstract class UpgradeContract extends EtcdFixture {
     }
 
     @Test
-    void aMemberOf36InAClusterOf34KillsTheOthersUntilAllRun35() {
-        var nodes = form(3, 4, 5, 6);
-        assertThat(put(nodes.get(0), "k", "v")).isTrue();
-        assertThat(get(nodes.get(2), "k")).contains("v"); // so that it has applied the write before it stops
-        restart(nodes.get(2), 6);
-        testbed.await(
-                SOON,
-                "a member ends",
-                () -> nodes.stream().anyMatch(node -> testbed.exitCode(node).isPresent()));
-        if (testbed.exitCode(nodes.get(2)).isPresent()) {
-            skipped("the panic of 3.4 beside 3.6: this time 3.6 panicked first, on the data of 3.4");
-            Assumptions.abort("3.6 has not reached the others");
+    void aMemberOf36InAClusterOf34KillsTheOthersUntilAllRun35() throws Exception {
+        var nodes = runOneMemberOf34As36();
+        // rarely 3.6 panics on the data of 3.4 before it reaches the others, which is not the case under test
+        for (int attempt = 1;
+                attempt < ATTEMPTS && testbed.exitCode(nodes.get(2)).isPresent();
+                attempt++) {
+            end();
+            begin();
+            nodes = runOneMemberOf34As36();
         }
+        assertThat(testbed.exitCode(nodes.get(2)))
+                .as("the exit code of the member of 3.6")
+                .isEmpty();
         awaitExit(nodes.get(0), 2);
         awaitExit(nodes.get(1), 2);
 
@@ -91,9 +92,22 @@ abstract class UpgradeContract extends EtcdFixture {
         assertThat(get(nodes.get(0), "k")).contains("v");
     }
 
+    /** Returns when the first member has ended. */
+    private List<Node> runOneMemberOf34As36() {
+        var nodes = formWith(3, 4);
+        assertThat(put(nodes.get(0), "k", "v")).isTrue();
+        assertThat(get(nodes.get(2), "k")).contains("v"); // so that it has applied the write before it stops
+        restart(nodes.get(2), 6);
+        testbed.await(
+                SOON,
+                "a member ends",
+                () -> nodes.stream().anyMatch(node -> testbed.exitCode(node).isPresent()));
+        return nodes;
+    }
+
     @Test
     void aMemberOf37InAClusterOf35FailsAlone() {
-        var nodes = form(3, 5, 7);
+        var nodes = formWith(3, 5);
         restart(nodes.get(2), 7);
         awaitExit(nodes.get(2), 2);
         assertThat(put(nodes.get(0), "k", "v")).isTrue();
@@ -104,7 +118,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void aLearnerOf36EndsTheWritesOfAClusterOf34() {
-        var nodes = form(3, 4, 6);
+        var nodes = formWith(3, 4);
         addLearner(nodes.get(0), 4, 6);
         awaitTwoPanics(nodes);
         assertThat(nodes).noneMatch(node -> put(node, "k", "v"));
@@ -112,7 +126,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void theClusterVersionDoesNotRiseBeforeTheLearnersVersion() {
-        var nodes = form(1, 5, 6);
+        var nodes = formWith(1, 5);
         var learner = addLearner(nodes.get(0), 2, 5);
         testbed.await(SOON, "the learner serves", () -> member(learner).serving());
         restart(nodes.get(0), 6);
@@ -125,7 +139,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void aFlagThat36DoesNotKnowStopsItBeforeItWritesAnything() {
-        var nodes = form(3, 4, 6);
+        var nodes = formWith(3, 4);
         var node = nodes.get(2);
         testbed.stop(node);
         testbed.wipe(node);
@@ -143,7 +157,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void healthChecksOf34StopMembersOf36() {
-        var node = form(1, 4, 5, 6).get(0);
+        var node = formWith(1, 4).get(0);
         assertThat(testbed.isHealthy(node)).isTrue();
         restart(node, 5);
         awaitServing(1);
@@ -154,7 +168,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void aClusterWithoutWritesReaches36AfterPreparations() {
-        var nodes = form(3, 4, 5, 6);
+        var nodes = formWith(3, 4);
         assertThat(nodes).allMatch(testbed::isHealthy);
         nodes.forEach(node -> {
             prepare(5);
@@ -180,7 +194,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void anOldBinaryExitsAfterTheUpgradeAndTheNewOneStartsAgain() {
-        var nodes = form(3, 5, 6);
+        var nodes = formWith(3, 5);
         assertThat(put(nodes.get(0), "k", "v")).isTrue();
         nodes.forEach(node -> {
             restart(node, 6);
@@ -196,7 +210,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void anUpgradeThatHasBegunCanGoBack() {
-        var nodes = form(3, 5, 6);
+        var nodes = formWith(3, 5);
         restart(nodes.get(0), 6);
         awaitServing(3);
         restart(nodes.get(1), 6);
@@ -212,7 +226,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void anEnabledDowngradeLetsMembersGoBackByOneMinorVersion() {
-        var nodes = form(3, 5, 6);
+        var nodes = formWith(3, 5);
         nodes.forEach(node -> restart(node, 6));
         awaitServing(3);
         awaitVersion(6, false);
@@ -234,7 +248,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     @Test
     void aDowngradeThatIsCancelledRaisesTheClusterVersionAgain() {
-        var nodes = form(3, 6);
+        var nodes = formWith(3, 6);
         awaitVersion(6, false);
         var asked = nodes.get(0).endpoint();
         testbed.etcd().cancelDowngrade(asked, CHANGE_DEADLINE); // there is none, and etcd accepts it
@@ -251,18 +265,11 @@ abstract class UpgradeContract extends EtcdFixture {
      *
      * @param minors the versions that a test needs; without one of them it is skipped
      */
-    private List<Node> form(int size, int... minors) {
-        for (int minor : minors) {
-            if (!testbed.has(minor)) {
-                skipped("upgrades of etcd with members of 3." + minor + ": tools/etcd-binaries --minor 3." + minor
-                        + " builds it once, if there is Go");
-                Assumptions.abort("there is no etcd 3." + minor);
-            }
-        }
+    private List<Node> formWith(int size, int minor) {
         var nodes = IntStream.rangeClosed(1, size).mapToObj(testbed::node).toList();
-        nodes.forEach(node -> testbed.runs(node, minors[0]));
+        nodes.forEach(node -> testbed.runs(node, minor));
         form(nodes);
-        awaitVersion(minors[0], false);
+        awaitVersion(minor, false);
         return nodes;
     }
 

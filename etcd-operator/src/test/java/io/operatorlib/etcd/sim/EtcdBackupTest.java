@@ -2,7 +2,6 @@ package io.operatorlib.etcd.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
 
 /** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
 class EtcdBackupTest {
@@ -84,15 +84,17 @@ class EtcdBackupTest {
     }
 
     @Test
+    @Sampled
     void eachBackupIsTakenOnceAndReportedWhateverIsLost() {
-        var runs = CrashPoints.sample("backup", 1, 1, this::takeOneSnapshotAndThenMoreOnASchedule);
+        var runs = new CrashSample(5, 1).run("backup", 1, this::takeOneSnapshotAndThenMoreOnASchedule);
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }
 
     @Test
+    @Sampled
     void aRestoredClusterHasTheDataOfTheSnapshotWhateverIsLost() {
-        var runs = CrashPoints.sample("restore", 1, 1, sim -> restoreIntoANewCluster(sim, 1));
+        var runs = new CrashSample(5, 1).run("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }

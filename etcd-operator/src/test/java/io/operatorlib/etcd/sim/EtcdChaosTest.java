@@ -5,64 +5,81 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
- * Seeded fault injection with the operator, its shipped role, and the model of etcd: a sample of seeds in a normal
- * build, and thousands with {@code -Pnightly}.
+ * Seeded fault injection with the operator, its shipped role, and the model of etcd: a sample of seeds, and
+ * thousands with {@code -Pnightly}.
  */
+@Sampled
 class EtcdChaosTest {
     /** Two observations of etcd. The longer scenarios would find slower periodic writes. */
     private static final Duration QUIET = Duration.ofSeconds(30);
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
-    @ChaosTest(seeds = 16, faults = 6, edits = 2, minutes = 22)
-    void aResizedClusterRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aResizedClusterRecoversFromAllFaults() {
+        var chaos = seeds(16).faults(6).edits(2).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.resized(role));
     }
 
-    @ChaosTest(seeds = 8, faults = 8, edits = 3, minutes = 22)
-    void aClusterOnVolumesRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterOnVolumesRecoversFromAllFaults() {
+        var chaos = seeds(8).faults(8).edits(3).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.onVolumes(role));
     }
 
-    @ChaosTest(seeds = 6, faults = 8, edits = 4, minutes = 22)
-    void aClusterThatIsRepeatedlyRecreatedRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterThatIsRepeatedlyRecreatedRecoversFromAllFaults() {
+        var chaos = seeds(6).faults(8).edits(4).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.madeAgain(role));
     }
 
-    @ChaosTest(seeds = 4, faults = 8, edits = 2, minutes = 22)
-    void aClusterWithTwoOperatorReplicasRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterWithTwoOperatorReplicasRecoversFromAllFaults() {
+        var chaos = seeds(4).faults(8).edits(2).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.elected(role));
     }
 
-    @ChaosTest(seeds = 6, faults = 6, edits = 5, minutes = 22)
-    void aClusterThatIsUpgradedAndChangedRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterThatIsUpgradedAndChangedRecoversFromAllFaults() {
+        var chaos = seeds(6).faults(6).edits(5).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.changed(role));
     }
 
-    @ChaosTest(seeds = 6, faults = 6, edits = 5, minutes = 22)
-    void aClusterOnVolumesThatIsUpgradedAndChangedRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterOnVolumesThatIsUpgradedAndChangedRecoversFromAllFaults() {
+        var chaos = seeds(6).faults(6).edits(5).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.changedOnVolumes(role));
     }
 
-    @ChaosTest(seeds = 6, faults = 8, edits = 3, minutes = 22)
-    void aClusterWithBackupsRecoversFromAllFaults(Chaos chaos) {
+    @Test
+    void aClusterWithBackupsRecoversFromAllFaults() {
+        var chaos = seeds(6).faults(8).edits(3).over(Duration.ofMinutes(22));
         play(chaos, BackupScenario.of(role));
     }
 
     /** All within one minute, so that most faults hit a rollout. */
-    @ChaosTest(seeds = 12, faults = 4, edits = 2, minutes = 1)
-    void aRolloutRecoversFromFaults(Chaos chaos) {
+    @Test
+    void aRolloutRecoversFromFaults() {
+        var chaos = seeds(12).faults(4).edits(2).over(Duration.ofMinutes(1));
         System.out.println(
                 chaos.play(EtcdScenarios.upgraded(role).quietFor(QUIET)).line());
     }
 
-    @ChaosTest(seeds = 8, faults = 4, edits = 1, minutes = 1)
-    void aRestoreRecoversFromFaults(Chaos chaos) {
+    @Test
+    void aRestoreRecoversFromFaults() {
+        var chaos = seeds(8).faults(4).edits(1).over(Duration.ofMinutes(1));
         System.out.println(chaos.play(RestoreScenario.of(role).quietFor(QUIET)).line());
+    }
+
+    /** One seed, or so many in the large sample. */
+    private static Chaos seeds(int large) {
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, large));
     }
 
     private static void play(Chaos chaos, ChaosScenario<TestCluster> scenario) {

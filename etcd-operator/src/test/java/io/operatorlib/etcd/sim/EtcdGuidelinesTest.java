@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** The etcd operator and the seven operator guidelines of CoreOS. */
+@Sampled
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
-    /** A small sample, because {@link EtcdSimulationTest} and {@link EtcdChaosTest} inject the same faults. */
-    private static final int EVERY = 36;
-
-    private static final int SEEDS = 2;
-
     private static final String UPGRADE = "version 3.7.3";
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
@@ -59,6 +57,6 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)).every(EVERY);
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 10)).every(Samples.size(72, 12));
     }
 }

@@ -13,17 +13,20 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
- * The operator on the model of etcd misses every fifth watch event, in alternating ways. {@code -Doperatorlib.blind.whole=true}
+ * The operator on the model of etcd misses a sample of watch events, in alternating ways. {@code -Doperatorlib.blind.whole=true}
  * covers every event in every way, in all scenarios.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Sampled
 class EtcdMissedEventsTest {
     private static final boolean ALL = Boolean.getBoolean("operatorlib.blind.whole");
 
     /** One event in so many; coprime to the number of ways to miss an event, so that all of them occur. */
-    private static final int SAMPLE = 5;
+    private static final int SAMPLE = Samples.size(23, 5);
 
     /** Longer than any event is delayed. */
     private static final Duration AFTER_THE_FAULT = Duration.ofMinutes(1);

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
 
 /**
  * Restores of a running cluster, and the recovery of one that has lost its quorum, with crashes and lost replies at a sample of
@@ -123,8 +123,9 @@ class EtcdRestoreTest {
     }
 
     @Test
+    @Sampled
     void aClusterGoesBackToItsSnapshotOnceWhateverIsLost() {
-        var runs = CrashPoints.sample("restore in place", 1, 1, sim -> restoreARunningCluster(sim, 1, true));
+        var runs = new CrashSample(7, 1).run("restore in place", 1, sim -> restoreARunningCluster(sim, 1, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }
@@ -144,8 +145,9 @@ class EtcdRestoreTest {
     }
 
     @Test
+    @Sampled
     void aClusterWithoutQuorumIsRecoveredFromItsSurvivorWhateverIsLost() {
-        var runs = CrashPoints.sample("recovery", 1, 5, sim -> recoverFromASurvivor(sim, true));
+        var runs = new CrashSample(17, 5).run("recovery", 1, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
     }

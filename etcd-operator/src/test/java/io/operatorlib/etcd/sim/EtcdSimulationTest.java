@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
+import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.Sim;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,17 +22,17 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.Sampled;
 
 /** The operator with its shipped role on the model of etcd, crashed before and after its writes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class EtcdSimulationTest {
     /** Seeds for each scenario: {@code -Doperatorlib.sim.seeds=20} for a longer run. */
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
-    /** One fault at one write in so many; {@code -Doperatorlib.sim.every=1} injects all faults at all writes. */
-    private static final int EVERY = 3;
-
-    private static final int EVERY_IN_LONG = 9;
+    private static final CrashSample CRASHES = new CrashSample(13, 3);
+    private static final CrashSample CRASHES_IN_LONG = new CrashSample(37, 9);
 
     private static final Set<String> LONG = Set.of("upgrade on volumes", "another option, without volumes");
 
@@ -209,10 +210,10 @@ class EtcdSimulationTest {
 
     private void crashAtEachWrite(String name, Consumer<TestCluster> scenario) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-            int every = LONG.contains(name) ? EVERY_IN_LONG : EVERY;
+            Scenario run = sim -> play(sim, scenario);
             FaultReport runs = name.equals(IN_ALL_WAYS)
-                    ? CrashPoints.of(name, seed, every, sim -> play(sim, scenario))
-                    : CrashPoints.sample(name, seed, every, sim -> play(sim, scenario));
+                    ? CrashPoints.of(name, seed, CRASHES.large(), run)
+                    : (LONG.contains(name) ? CRASHES_IN_LONG : CRASHES).run(name, seed, run);
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

@@ -2,23 +2,23 @@ package io.operatorlib.etcd.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
+@Sampled
 class EtcdUpgradeSnapshotTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
     private static final String OLD = "3.5.35";
     private static final String NEW = "3.6.16";
 
-    /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 4;
+    private static final CrashSample CRASHES = new CrashSample(17, 7);
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -59,7 +59,7 @@ class EtcdUpgradeSnapshotTest {
 
     @Test
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
-        var runs = CrashPoints.sample("snapshot before an upgrade", 1, EVERY, sim -> {
+        var runs = CRASHES.run("snapshot before an upgrade", 1, sim -> {
             var cluster = running(sim, 1);
             createBackup(cluster);
             sim.pass(Duration.ofSeconds(5));

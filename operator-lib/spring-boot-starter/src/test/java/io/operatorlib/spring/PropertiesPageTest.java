@@ -1,6 +1,5 @@
 package io.operatorlib.spring;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -14,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 class PropertiesPageTest {
     private static final Path PAGE = Checkout.file("docs/writing-operators/embed.md");

@@ -1,14 +1,13 @@
 package io.operatorlib.etcd.internal.coreos;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
+import testsupport.Checkout;
 
 /** The conversion of manifests for the CoreOS operator. */
 class ManifestImportTest {

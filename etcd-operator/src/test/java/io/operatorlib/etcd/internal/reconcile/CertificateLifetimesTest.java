@@ -25,6 +25,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
  * The operator's {@link CertificateIssuer} with real certificates in virtual time, from the seventh year of an authority until after
@@ -33,8 +35,9 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Doperatorlib.expiry.seeds=10000} runs more seeds, and {@code -Doperatorlib.expiry.first=N} begins with another one.
  */
+@Sampled
 final class CertificateLifetimesTest {
-    private static final int SEEDS = Integer.getInteger("operatorlib.expiry.seeds", 10);
+    private static final int SEEDS = Samples.size("operatorlib.expiry.seeds", 2, 10);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
     private static final String SPEC = "{'size':3,'version':'3.6.16','tls':{'clients':'Required'}}";
     private static final String CLIENT = "db-client";

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Measure;
@@ -11,13 +10,13 @@ import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** The gauges of a cluster, and the docs page about them. */
 final class ClusterGaugesTest {

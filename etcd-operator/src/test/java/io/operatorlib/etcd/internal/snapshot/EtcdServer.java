@@ -13,7 +13,6 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
-import io.operatorlib.etcd.EtcdBinaries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import testsupport.Programs;
 
 /** A process of real etcd, with a single member, on a loopback address of its own. */
 public final class EtcdServer implements AutoCloseable {
@@ -40,7 +40,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     static EtcdServer start(Path folder) throws IOException {
-        return start(EtcdBinaries.folder(), folder);
+        return start(Programs.etcd(), folder);
     }
 
     static EtcdServer start(Path program, Path folder) throws IOException {

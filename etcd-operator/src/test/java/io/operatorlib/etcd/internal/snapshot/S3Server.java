@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -46,19 +43,6 @@ final class S3Server implements AutoCloseable {
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY, SECRET)))
                 .httpClient(UrlConnectionHttpClient.create())
                 .build();
-    }
-
-    /** The program, as {@code tools/s3-server} finds it; empty if there is none to be had. */
-    static Optional<Path> program() throws IOException {
-        var folder = Path.of("").toAbsolutePath();
-        while (!Files.isExecutable(folder.resolve("tools/s3-server"))) {
-            folder = Objects.requireNonNull(folder.getParent());
-        }
-        var finder = new ProcessBuilder(folder.resolve("tools/s3-server").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        var found = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));
     }
 
     static S3Server start(Path program, Path folder) throws IOException, InterruptedException {

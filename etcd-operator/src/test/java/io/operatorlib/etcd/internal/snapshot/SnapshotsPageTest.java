@@ -1,13 +1,12 @@
 package io.operatorlib.etcd.internal.snapshot;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** The page on snapshots against the code. */
 final class SnapshotsPageTest {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The users and roles of a cluster. {@code UsersOnRealEtcdTest} compares it with real etcd. */
+/** The users and roles of a cluster. {@code UsersOnRealEtcdIT} compares it with real etcd. */
 public final class ModelAuth implements EtcdAuth {
     private static final String ROOT = "root";
 

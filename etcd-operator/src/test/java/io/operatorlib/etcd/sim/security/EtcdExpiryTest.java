@@ -44,6 +44,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
  * Three years of a cluster whose certificates the operator issues, with their real validity, while the operator crashes and members
@@ -51,8 +53,9 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Doperatorlib.sim.seeds=20} runs more seeds. {@code CertificateLifetimesTest} runs thousands, without Kubernetes.
  */
+@Sampled
 class EtcdExpiryTest {
-    private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 2);
+    private static final int SEEDS = Samples.size("operatorlib.sim.seeds", 1, 2);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
     private static final long PACE = Duration.ofDays(5).toSeconds();
     private static final Duration YEAR = Duration.ofDays(365);

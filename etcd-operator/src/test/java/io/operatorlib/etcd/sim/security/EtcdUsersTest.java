@@ -3,8 +3,8 @@ package io.operatorlib.etcd.sim.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.EtcdAuth;
+import io.operatorlib.etcd.sim.CrashSample;
 import io.operatorlib.etcd.sim.TestCluster;
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
 
 /** Declared users on the model of etcd, which refuses an operator without a valid user. */
+@Sampled
 class EtcdUsersTest {
     static final String SECRETS = "/api/v1/namespaces/default/secrets";
     static final String SHOP = """
             {"enabled": true, "users": [
               {"name": "shop", "secret": "shop", "permissions": [{"prefix": "/shop/", "access": "ReadWrite"}]}]}""";
 
-    /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 4;
+    private static final CrashSample CRASHES = new CrashSample(17, 7);
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -64,7 +65,7 @@ class EtcdUsersTest {
     }
 
     private void crashAtEachWrite(String name, Consumer<TestCluster> story) {
-        var runs = CrashPoints.sample(name, 1, EVERY, sim -> {
+        var runs = CRASHES.run(name, 1, sim -> {
             var cluster = declared(sim);
             cluster.create(1);
             cluster.converges(1);

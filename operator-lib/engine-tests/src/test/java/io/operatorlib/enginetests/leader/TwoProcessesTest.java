@@ -2,10 +2,10 @@ package io.operatorlib.enginetests.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.enginetests.leader.Replicas.Replica;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.SkippedTests;
-import io.operatorlib.enginetests.leader.Replicas.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.enginetests.traps.InformerPair.Counting;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.enginetests.traps.InformerPair.Counting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

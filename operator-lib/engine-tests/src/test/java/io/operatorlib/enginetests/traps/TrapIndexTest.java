@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.traps;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
 
 /** Every trap has its row in the index, and every row tests that are there. */
 class TrapIndexTest {

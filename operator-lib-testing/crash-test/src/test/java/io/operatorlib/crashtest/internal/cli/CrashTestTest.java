@@ -1,6 +1,5 @@
 package io.operatorlib.crashtest.internal.cli;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Checkout;
 
 /** The command as a user runs it, on {@link TinyOperator}. */
 class CrashTestTest {

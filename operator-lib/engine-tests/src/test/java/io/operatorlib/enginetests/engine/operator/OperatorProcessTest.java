@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.engine.operator;
 
-import testsupport.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -9,14 +8,14 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.enginetests.engine.World;
+import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.enginetests.engine.World;
-import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -40,6 +39,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Checkout;
 
 /** {@code Operator.run()} as what it is: the program of a process. */
 class OperatorProcessTest {

@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.etcd.EtcdBinaries;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.internal.backup.SeedRestore;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
@@ -33,9 +32,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Programs;
 
 /** Runs the containers of a restored member's pod, in their order, as processes on this machine. */
-final class RestoreOnRealEtcdTest {
+final class RestoreOnRealEtcdIT {
     private static final String SEED = "db-bcdfg";
 
     /** More revisions than any test writes. */
@@ -56,7 +56,7 @@ final class RestoreOnRealEtcdTest {
     }
 
     private static String program(String name) {
-        return EtcdBinaries.folder().resolve(name).toString();
+        return Programs.etcd().resolve(name).toString();
     }
 
     private Process start(String log, List<String> command) throws IOException {

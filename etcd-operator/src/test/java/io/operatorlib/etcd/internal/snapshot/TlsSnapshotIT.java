@@ -2,27 +2,21 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.EtcdBinaries;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Programs;
 
 /** Snapshots of real etcd that requires a client certificate. */
-final class TlsSnapshotTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
+final class TlsSnapshotIT {
     /** Makes a CA, a certificate for the server, and one for the client with its key in each format. */
     private static final String CERTIFICATES = """
             set -e
@@ -48,18 +42,16 @@ final class TlsSnapshotTest {
     @BeforeAll
     static void startEtcd() throws IOException, InterruptedException {
         String host = EtcdServer.nextHost();
+        Programs.onPath("openssl");
         var made = new ProcessBuilder("bash", "-c", CERTIFICATES, "certificates", host)
                 .directory(work.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(work.resolve("openssl.log").toFile())
                 .start()
                 .waitFor();
-        if (made != 0) {
-            SKIPPED.report("snapshots of etcd with TLS: install openssl");
-        }
-        Assumptions.assumeTrue(made == 0, () -> "openssl made no certificates");
+        assertThat(made).as("the exit code of openssl").isZero();
         etcd = EtcdServer.start(
-                EtcdBinaries.folder(),
+                Programs.etcd(),
                 work,
                 host,
                 "--listen-client-urls=http://" + host + ":2379,https://" + host + ":2381",

@@ -1,17 +1,13 @@
 package io.operatorlib.testing.apiproxy;
 
-import io.operatorlib.testing.contract.KubeApiServerProcess;
-import testsupport.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.ApiFault;
-import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Call;
-import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,15 +21,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Programs;
 
 /** An operator whose way to an API server is as bad as it can be, at every point of a bulletin's life. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
-class OperatorBehindProxyTest {
+class OperatorBehindProxyIT {
     /** They wait most of their time. */
     private static final int AT_ONCE = 6;
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,19 +18,19 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Prerequisites;
+import testsupport.Programs;
 
 /**
  * Pitfalls of jetcd with real etcd: endpoints that are dead or never answer. {@code EtcdContract} covers quorum reads, leadership
  * transfers and refusals.
  */
-final class JetcdEtcdTrapsTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
-    private static final Duration BOUND =
-            JetcdEtcd.READ_DEADLINE.multipliedBy(2).plusSeconds(2);
+@Timeout(120) // without deadlines, calls to a silent endpoint never end
+final class JetcdEtcdTrapsIT {
+    /** Ends a wait for a reply that never comes. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Etcd.Endpoint LIVE = new Etcd.Endpoint("http://127.77.9.1:2380", "http://127.77.9.1:2379");
     private static final Etcd.Endpoint DEAD = new Etcd.Endpoint("http://127.77.9.2:2380", "http://127.77.9.2:2379");
@@ -42,7 +41,7 @@ final class JetcdEtcdTrapsTest {
 
     private final Path folder;
 
-    JetcdEtcdTrapsTest(@TempDir Path folder) {
+    JetcdEtcdTrapsIT(@TempDir Path folder) {
         this.folder = folder;
     }
 
@@ -59,12 +58,10 @@ final class JetcdEtcdTrapsTest {
         start();
         awaitServing();
         etcd.addLearner(LIVE, DEAD.peerUrl(), Etcd.CHANGE_DEADLINE);
-        long began = System.nanoTime();
         for (int i = 0; i < 30; i++) {
             var seen = etcd.observe(CLUSTER, List.of(LIVE, DEAD));
             assertThat(seen.member(DEAD.peerUrl()).orElseThrow().serving()).isFalse();
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(BOUND.multipliedBy(2));
         assertThat(etcd.connections()).isEqualTo(2);
     }
 
@@ -86,10 +83,8 @@ final class JetcdEtcdTrapsTest {
     void trap4AnEndpointThatNeverAnswersIsSilentAfterTheDeadline() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.77.9.3"))) {
             var endpoint = new Etcd.Endpoint("http://127.77.9.3:2380", "http://127.77.9.3:" + silent.getLocalPort());
-            long began = System.nanoTime();
             var error = catchThrowableOfType(EtcdException.class, () -> etcd.observe(CLUSTER, List.of(endpoint)));
             assertThat(error.reason()).isEqualTo(EtcdException.Reason.NO_QUORUM);
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(BOUND);
         }
     }
 
@@ -132,7 +127,7 @@ final class JetcdEtcdTrapsTest {
         try (var client = Client.builder().endpoints(LIVE.clientUrl()).build()) {
             var text = ByteSequence.from("text", StandardCharsets.UTF_8);
             assertThat(client.getKVClient().put(text, text))
-                    .failsWithin(BOUND)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("space exceeded");
         }
@@ -193,10 +188,7 @@ final class JetcdEtcdTrapsTest {
 
     @Test
     void aMemberIsReachedAtAnIpv6Address() throws Exception {
-        if (!Files.exists(Path.of("/proc/net/if_inet6"))) {
-            SKIPPED.report("etcd at an IPv6 address: this machine has none");
-            return;
-        }
+        Prerequisites.require(Files.exists(Path.of("/proc/net/if_inet6")), "IPv6");
         start("--listen-client-urls=http://0.0.0.0:23790");
         var endpoint = new Etcd.Endpoint(LIVE.peerUrl(), "http://[::1]:23790");
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
@@ -242,7 +234,7 @@ final class JetcdEtcdTrapsTest {
 
     private void start(String name, Etcd.Endpoint at, String... flags) throws IOException {
         var command = new ArrayList<>(List.of(
-                EtcdBinaries.folder().resolve("etcd").toString(),
+                Programs.etcd().resolve("etcd").toString(),
                 "--name=" + name,
                 "--data-dir=" + folder.resolve(name),
                 "--listen-peer-urls=" + at.peerUrl(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,21 +15,17 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.Programs;
 
 /** Snapshots of real etcd on a real S3 server. */
-final class S3SnapshotTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
+final class S3SnapshotIT {
     @TempDir
     static Path work;
 
@@ -42,12 +37,7 @@ final class S3SnapshotTest {
 
     @BeforeAll
     static void startServers() throws IOException, InterruptedException {
-        var program = S3Server.program();
-        if (program.isEmpty()) {
-            SKIPPED.report("snapshots on S3: install Go, or name the program versitygw in S3_SERVER");
-        }
-        Assumptions.assumeTrue(program.isPresent(), "no S3 server");
-        s3 = S3Server.start(program.get(), work);
+        s3 = S3Server.start(Programs.s3Server(), work);
         etcd = EtcdServer.start(work);
         var random = new Random(1);
         var large = new byte[1 << 20];

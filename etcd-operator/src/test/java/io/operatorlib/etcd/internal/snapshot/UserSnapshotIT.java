@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots of real etcd with authentication. */
-final class UserSnapshotTest {
+final class UserSnapshotIT {
     @TempDir
     static Path work;
 

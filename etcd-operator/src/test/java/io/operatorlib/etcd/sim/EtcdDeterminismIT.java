@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,13 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import testsupport.Prerequisites;
 
 /** The same seed gives exactly the same events in every JVM. */
-class EtcdDeterminismTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
+class EtcdDeterminismIT {
     /** The home of another JDK for the comparison; by default, a Java 25 in the usual directory. */
     private static final String OTHER_JDK = "operatorlib.sim.otherJdk";
 
@@ -36,13 +32,13 @@ class EtcdDeterminismTest {
         assertThat(first).contains(" events, SHA-256 ");
         assertThat(digestIn(here, 7)).isEqualTo(first);
         assertThat(digestIn(here, 8)).isNotEqualTo(first);
+    }
+
+    @Test
+    void anotherVersionOfJavaGivesTheSameEvents() throws Exception {
         var other = otherJdk();
-        if (other.isPresent()) {
-            assertThat(digestIn(other.get(), 7)).as("with %s", other.get()).isEqualTo(first);
-            System.out.println("same events with " + here + " and " + other.get() + ": " + first);
-        } else {
-            SKIPPED.report("the same seed on Java 25: no such JDK is in " + JDKS + "; name one with -D" + OTHER_JDK);
-        }
+        Prerequisites.require(other.isPresent(), "a Java 25 in " + JDKS + ", or another JDK in -D" + OTHER_JDK);
+        assertThat(digestIn(other.orElseThrow(), 7)).isEqualTo(digestIn(Path.of(System.getProperty("java.home")), 7));
     }
 
     private static Optional<Path> otherJdk() throws IOException {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import io.operatorlib.etcd.EtcdBinaries;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,19 +19,15 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Programs;
 
 /** Snapshots of real etcd in a folder. */
-final class FolderSnapshotTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
+final class FolderSnapshotIT {
     @TempDir
     static Path work;
 
@@ -99,13 +93,8 @@ final class FolderSnapshotTest {
     @ParameterizedTest
     @ValueSource(ints = {4, 5, 6, 7})
     void comparesOverwrittenDeletedCompactedAndLargeValuesOfEachMinorVersion(int minor) throws IOException {
-        var program = EtcdBinaries.folder(minor);
-        if (program.isEmpty()) {
-            SKIPPED.report("snapshots of etcd 3." + minor + ": build it with tools/etcd-binaries --minor 3." + minor);
-        }
-        Assumptions.assumeTrue(program.isPresent(), "no etcd 3." + minor);
         var random = new Random(7);
-        try (var server = EtcdServer.start(program.get(), folder)) {
+        try (var server = EtcdServer.start(Programs.etcd(minor), folder)) {
             for (int round = 0; round < 4; round++) {
                 long revision = 0;
                 for (int i = 0; i < 100; i++) {

@@ -9,7 +9,6 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.EtcdBinaries;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.JetcdEtcd;
 import io.operatorlib.etcd.internal.client.EtcdChannels;
@@ -20,7 +19,6 @@ import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.tls.OperatorUser;
 import io.operatorlib.etcd.internal.tls.Passwords;
 import io.operatorlib.etcd.model.auth.ModelAuth;
-import io.operatorlib.testing.SkippedTests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,16 +27,13 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Programs;
 
 /** The changes of users on real etcd, as an application sees them. After each edit, etcd has the same state as its model. */
-final class UsersOnRealEtcdTest {
-    @RegisterExtension
-    static final SkippedTests SKIPPED = new SkippedTests();
-
+final class UsersOnRealEtcdIT {
     private static final OperatorUser OWN = new OperatorUser("random");
 
     private final ModelAuth model = new ModelAuth();
@@ -104,12 +99,7 @@ final class UsersOnRealEtcdTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 6, 7})
     void anApplicationHasExactlyTheDeclaredPasswordAndRights(int minor, @TempDir Path work) throws IOException {
-        var program = EtcdBinaries.folder(minor);
-        if (program.isEmpty()) {
-            SKIPPED.report("users on etcd 3." + minor + ": run tools/etcd-binaries --minor 3." + minor);
-            return;
-        }
-        try (var server = EtcdServer.start(program.get(), work, EtcdServer.nextHost(), "--bcrypt-cost=4")) {
+        try (var server = EtcdServer.start(Programs.etcd(minor), work, EtcdServer.nextHost(), "--bcrypt-cost=4")) {
             member = new Etcd.Endpoint(server.url(), server.url());
             declare(OWN, "one", shop("{'prefix':'/a/','access':'ReadWrite'},{'prefix':'/ü','access':'Write'}"));
             assertThat(access("shop", "one", "/a/", "/a/x", "/a", "/a0", "/über"))

@@ -78,9 +78,6 @@
     <!-- true in the modules that are not published -->
     <maven.deploy.skip>false</maven.deploy.skip>
 
-    <!-- also skips the tests that run after the package phase -->
-    <skipTests>false</skipTests>
-
     <!-- 4 for runs that are long enough for the optimizing compiler to pay off -->
     <test.jit.level>1</test.jit.level>
 
@@ -190,6 +187,7 @@
             <systemPropertyVariables>
               <!-- Java has no such mechanism, so each start of a process fails, with this value in the message -->
               <jdk.lang.Process.launchMechanism>NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E</jdk.lang.Process.launchMechanism>
+              <operatorlib.tests.lock>shared</operatorlib.tests.lock>
             </systemPropertyVariables>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
             <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
@@ -201,6 +199,9 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <operatorlib.tests.lock>exclusive</operatorlib.tests.lock>
+            </systemPropertyVariables>
             <!-- these tests wait for other programs, and end before the optimizing compiler pays off -->
             <argLine>@{argLine} ${unsafe.allowed} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
@@ -329,6 +330,31 @@
       </build>
     </profile>
 
+    <!-- Of the classes named *Test, runs only those that take a sample of seeds or crash points, with the large sample. -->
+    <profile>
+      <id>large</id>
+      <properties>
+        <test.jit.level>4</test.jit.level>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <groups>sampled</groups>
+                <reportNameSuffix>large</reportNameSuffix>
+                <systemPropertyVariables>
+                  <operatorlib.samples.large>true</operatorlib.samples.large>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
     <!-- Every jar contains the licence. -->
     <profile>
       <id>licence</id>
@@ -438,6 +464,9 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
+                  <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>
+                  <operatorlib.conversion.list>5000</operatorlib.conversion.list>
                   <operatorlib.episodes>200</operatorlib.episodes>
                   <operatorlib.recoveries>50</operatorlib.recoveries>
                   <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
@@ -450,6 +479,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <operatorlib.samples.large>true</operatorlib.samples.large>
                   <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
                   <operatorlib.crd.races>3000</operatorlib.crd.races>
                   <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>

@@ -12,6 +12,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <skipITs>false</skipITs>
   </properties>
 
   <dependencies>
@@ -88,80 +89,66 @@
     </dependency>
   </dependencies>
   <build>
-    <plugins>
-      <!-- Puts the reactor's jars into a repository of its own and builds the samples from there, as a stranger would. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <configuration>
-          <projectsDirectory>${project.basedir}/samples</projectsDirectory>
-          <pomIncludes>
-            <pomInclude>pom.xml</pomInclude>
-          </pomIncludes>
-          <cloneProjectsTo>${project.build.directory}/samples</cloneProjectsTo>
-          <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-          <settingsFile>${project.basedir}/samples/settings.xml</settingsFile>
-          <mergeUserSettings>true</mergeUserSettings>
-          <scope>test</scope>
-          <skipInstallation>${skipTests}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
-          <goals>
-            <goal>package</goal>
-          </goals>
-          <!-- these JVMs end before the second JIT compiler pays off -->
-          <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</mavenOpts>
-          <properties>
-            <argLine>-XX:TieredStopAtLevel=1</argLine>
-          </properties>
-          <streamLogsOnFailures>true</streamLogsOnFailures>
-        </configuration>
-        <executions>
-          <execution>
-            <id>samples</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>install</goal>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Runs the samples and follows the tutorials, with the repository that the plugin above has filled. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <properties>
-            <configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters>
-          </properties>
-        </configuration>
-        <executions>
-          <execution>
-            <id>tutorials</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <properties>
+              <configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters>
+            </properties>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 
   <profiles>
-    <!-- The samples are tests, but the plugin that builds them does not know this property. -->
     <profile>
-      <id>no-tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
+      <id>e2e</id>
+      <build>
+        <plugins>
+          <!-- Puts the reactor's jars into a repository of its own and builds the samples from there, as a stranger would. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <configuration>
+              <projectsDirectory>${project.basedir}/samples</projectsDirectory>
+              <pomIncludes>
+                <pomInclude>pom.xml</pomInclude>
+              </pomIncludes>
+              <cloneProjectsTo>${project.build.directory}/samples</cloneProjectsTo>
+              <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+              <settingsFile>${project.basedir}/samples/settings.xml</settingsFile>
+              <mergeUserSettings>true</mergeUserSettings>
+              <scope>test</scope>
+              <skipInstallation>${skipITs}</skipInstallation>
+              <skipInvocation>${skipITs}</skipInvocation>
+              <goals>
+                <goal>package</goal>
+              </goals>
+              <!-- these JVMs end before the second JIT compiler pays off -->
+              <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</mavenOpts>
+              <properties>
+                <argLine>-XX:TieredStopAtLevel=1</argLine>
+              </properties>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+            </configuration>
+            <executions>
+              <execution>
+                <id>samples</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>install</goal>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What a process that is asked to end does is shown by one: OperatorProcessTest in operator-lib-testing. */
+/** What a process that is asked to end does is shown by one: OperatorProcessIT in operator-lib-testing. */
 class TerminationTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -15,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,9 @@ class FrozenProgramTest {
     private static final Path HASHES = FILES.resolve("program.sha256");
     private static final Path COMPILED = FILES.resolve("program-7fe6d63.jar");
     private static final String PACKAGE = "compatibility.program.";
+
+    /** {@link FrozenProgramIT} runs this test. */
+    static final String STARTS_PROCESSES = PACKAGE + "CacheOnMachineTest";
 
     @Test
     void itsFilesAreUnchanged() throws IOException {
@@ -66,10 +70,15 @@ class FrozenProgramTest {
 
     @Test
     void itRunsAsItWasCompiledAgainstTheEarlierVersion() throws Exception {
+        assertThat(runCompiledTests(name -> !name.equals(STARTS_PROCESSES))).isGreaterThan(20);
+    }
+
+    /** Runs the tests of the classes with these names from the jar, and returns how many passed. */
+    static long runCompiledTests(Predicate<String> selected) throws Exception {
         var results = new SummaryGeneratingListener();
         try (var loader = new ProgramLoader(COMPILED.toUri().toURL())) {
             var request = LauncherDiscoveryRequestBuilder.request()
-                    .selectors(tests(loader))
+                    .selectors(tests(loader, selected))
                     .build();
             LauncherFactory.create().execute(request, results);
         }
@@ -79,17 +88,20 @@ class FrozenProgramTest {
                 .as(
                         "Programs that were compiled against 7fe6d63 do not run with today's library: a signature has changed")
                 .isEmpty();
-        assertThat(results.getSummary().getTestsSucceededCount()).isGreaterThan(20);
+        return results.getSummary().getTestsSucceededCount();
     }
 
-    private static List<ClassSelector> tests(ProgramLoader loader) throws IOException, ClassNotFoundException {
+    private static List<ClassSelector> tests(ProgramLoader loader, Predicate<String> selected)
+            throws IOException, ClassNotFoundException {
         var tests = new ArrayList<ClassSelector>();
         try (var jar = new JarFile(COMPILED.toFile())) {
             for (String entry : jar.stream().map(Object::toString).sorted().toList()) {
                 if (entry.endsWith("Test.class")) {
                     String name = entry.substring(0, entry.length() - ".class".length())
                             .replace('/', '.');
-                    tests.add(selectClass(loader.loadClass(name)));
+                    if (selected.test(name)) {
+                        tests.add(selectClass(loader.loadClass(name)));
+                    }
                 }
             }
         }

@@ -1,11 +1,12 @@
 package io.operatorlib.quickstart;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import testsupport.Checkout;
+import testsupport.Prerequisites;
+import testsupport.Programs;
 
 /** Finds the results of the build and the programs that {@code ./quickstart} uses. */
 public final class BuildOutput {
@@ -14,22 +15,11 @@ public final class BuildOutput {
 
     /** etcd and the operator, as {@code ./quickstart} finds them. */
     public static LocalPrograms programs() {
-        try {
-            var finder = new ProcessBuilder(Checkout.file("tools/etcd-binaries").toString(), "--pair")
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            var folders = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(Path::of)
-                    .toList();
-            if (folders.isEmpty()) {
-                throw new IllegalStateException("no etcd: see the output of tools/etcd-binaries");
-            }
-            return new LocalPrograms(
-                    folders.get(0), Checkout.file("etcd-operator"), folders.subList(1, folders.size()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        List<Path> etcds = Programs.etcdPair();
+        Prerequisites.require(
+                etcds.stream().anyMatch(folder -> Files.isExecutable(folder.resolve("etcdutl"))),
+                "etcdutl beside etcd in " + etcds.get(0));
+        return new LocalPrograms(etcds.get(0), Checkout.file("etcd-operator"), etcds.subList(1, 2));
     }
 
     /** The operator's installation manifest, with another number of replicas. */

@@ -3,11 +3,9 @@ package io.operatorlib.quickstart;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -25,15 +23,6 @@ final class ObjectStore implements AutoCloseable {
         this.process = process;
         this.bucket = bucket;
         this.host = host;
-    }
-
-    /** The program, as {@code tools/s3-server} finds it; empty if there is none to be had. */
-    static Optional<Path> program() throws IOException {
-        var finder = new ProcessBuilder(BuildOutput.file("tools/s3-server").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        var found = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));
     }
 
     /** Starts it on a loopback address. */

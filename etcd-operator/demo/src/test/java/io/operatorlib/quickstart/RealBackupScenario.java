@@ -3,16 +3,16 @@ package io.operatorlib.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.SkippedTests;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import testsupport.Programs;
 
 /** Backups on a real Kubernetes cluster to a real S3 server on this machine. */
-record RealBackupScenario(EtcdAdmin admin, String version, Teller teller, SkippedTests skipped) {
+record RealBackupScenario(EtcdAdmin admin, String version, Teller teller) {
     /** Two snapshots, one a minute, each with the start of a pod. */
     private static final Duration STEP_LIMIT = Duration.ofMinutes(4);
 
@@ -20,13 +20,9 @@ record RealBackupScenario(EtcdAdmin admin, String version, Teller teller, Skippe
 
     /** @param address of this machine that pods reach */
     void aScheduleGoesOnWithoutTheOperatorAndIsRestoredOnAnotherNode(Path folder, String address) throws Exception {
-        var program = ObjectStore.program();
-        if (program.isEmpty()) {
-            skipped.report("backups on a real cluster: install Go, or name the program versitygw in S3_SERVER");
-            return;
-        }
+        Path program = Programs.s3Server();
         teller.chapter("Backups go on without the operator");
-        try (var store = ObjectStore.start(program.get(), Files.createDirectory(folder), address, "backups")) {
+        try (var store = ObjectStore.start(program, Files.createDirectory(folder), address, "backups")) {
             admin.apply(EtcdAdmin.cluster("db", 1, version) + "---\n" + store.secret("s3"));
             teller.step("the cluster serves", STEP_LIMIT, () -> "", () -> admin.healthy("db", 1));
             try (var writer = LoadWriter.start("before/", () -> admin.endpoints("db"))) {

@@ -2,7 +2,6 @@ package io.operatorlib.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.SkippedTests;
 import io.operatorlib.testing.cluster.Kubectl;
 import io.operatorlib.testing.contract.KubectlSession;
 import io.operatorlib.testing.story.Teller;
@@ -111,8 +110,8 @@ record RealClusterScenario(RealCluster cluster, Path operator, String version, T
         end(admin);
     }
 
-    void aScheduleGoesOnWithoutTheOperator(Path folder, SkippedTests skipped) throws Exception {
-        new RealBackupScenario(cluster.namespace("backups"), version, teller, skipped)
+    void aScheduleGoesOnWithoutTheOperator(Path folder) throws Exception {
+        new RealBackupScenario(cluster.namespace("backups"), version, teller)
                 .aScheduleGoesOnWithoutTheOperatorAndIsRestoredOnAnotherNode(folder, RealCluster.MACHINE);
     }
 

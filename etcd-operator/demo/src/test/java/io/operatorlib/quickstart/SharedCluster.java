@@ -125,15 +125,6 @@ final class SharedCluster implements AutoCloseable {
         }
     }
 
-    /** Tells whether the image of the newest etcd has the program that restores snapshots. */
-    boolean canRestore() {
-        try {
-            return programs.canRestore();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     static JsonObject object(String json) {
         return JsonParser.parseString(json).getAsJsonObject();
     }

@@ -8,15 +8,15 @@ import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.network.TcpProxy;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import testsupport.Checkout;
+import testsupport.Programs;
 
 /**
  * What this machine has to run the demo with.
@@ -28,27 +28,17 @@ record Machine(Path programs, Path module) {
     private static final List<String> SMALL =
             List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
 
-    /** This machine, where it has a PostgreSQL, and can run pods as another user. */
-    static Optional<Machine> find() throws IOException {
-        if (!runsPodsAsOthers()) {
-            return Optional.empty();
-        }
-        var finder = new ProcessBuilder(
-                        project().resolve("tools/postgres-binaries").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        var folder = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return folder.isEmpty() ? Optional.empty() : Optional.of(with(Path.of(folder)));
-    }
-
     /** This machine, or an error that says that something is missing. */
     static Machine needed() throws IOException {
-        return find().orElseThrow(() -> new IllegalStateException("not on this machine: see above"));
+        if (!runsPodsAsOthers()) {
+            throw new IllegalStateException("start this program as root");
+        }
+        return with(Programs.postgres());
     }
 
     /** This machine with the PostgreSQL of that folder. */
     static Machine with(Path programs) {
-        return new Machine(programs, project().resolve("postgres-operator-sketch"));
+        return new Machine(programs, Checkout.file("postgres-operator-sketch"));
     }
 
     /** Tells whether pods can run as other users, and says so where not: PostgreSQL refuses to run as root. */
@@ -58,11 +48,6 @@ record Machine(Path programs, Path module) {
             System.err.println("the local cluster runs pods as their own users only where it is started by root");
         }
         return can;
-    }
-
-    private static Path project() {
-        Path here = Path.of("").toAbsolutePath();
-        return here.endsWith("postgres-operator-sketch") ? here.resolveSibling("") : here;
     }
 
     // region through

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
+import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.Sim;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,18 +17,24 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
  * The real operator and the real instances on the model of PostgreSQL, under their shipped roles, killed at each of
  * their effects.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class PostgresSimulationTest {
     /** Seeds for each story: {@code -Doperatorlib.sim.seeds=20} for a longer night. */
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
-    /** A normal build tries a sample of the crash points; {@code -Doperatorlib.sim.every=1} tries all. */
-    private static final int EVERY = 16;
+    /**
+     * The small sample injects one fault at one write in so many, the large one all three. {@code -Doperatorlib.sim.every=1}
+     * injects all faults at all writes.
+     */
+    private static final int EVERY = Samples.size(64, 24);
 
     /** Of the stories those are told whose name has this in it: {@code -Doperatorlib.sim.story=switch}, for example. */
     private static final String ONLY = System.getProperty("operatorlib.sim.story", "");
@@ -115,7 +122,9 @@ class PostgresSimulationTest {
 
     private void withFault(String name, Consumer<TestCluster> story) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-            var runs = CrashPoints.sample(name, seed, EVERY, sim -> tell(sim, story));
+            Scenario run = sim -> tell(sim, story);
+            FaultReport runs =
+                    Samples.LARGE ? CrashPoints.of(name, seed, EVERY, run) : CrashPoints.sample(name, seed, EVERY, run);
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

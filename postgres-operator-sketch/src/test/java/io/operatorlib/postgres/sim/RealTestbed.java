@@ -6,7 +6,6 @@ import io.operatorlib.postgres.instance.Psql;
 import io.operatorlib.postgres.instance.RealServers;
 import io.operatorlib.postgres.instance.Server;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -61,15 +60,6 @@ final class RealTestbed implements ServerTestbed {
                             + run + (program.equals("psql") ? "" : ">> " + log) + " 2>> " + log + "\n");
             Files.setPosixFilePermissions(wrapper, EXECUTABLE);
         }
-    }
-
-    /** Where PostgreSQL's programs are, if they are on this machine. */
-    static Optional<Path> programs() throws IOException {
-        var finder = new ProcessBuilder("../tools/postgres-binaries", "--offline")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String found = new String(finder.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));
     }
 
     @Override

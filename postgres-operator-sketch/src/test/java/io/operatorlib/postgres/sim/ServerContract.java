@@ -202,17 +202,18 @@ abstract class ServerContract {
         testbed().kill("db-1");
         testbed().kill("db-2");
         Server again = testbed().server("db-2");
-        again.configure(told(1, "", List.of(), Map.of("recovery_min_apply_delay", "5s")), "");
+        again.configure(told(1, "", List.of(), Map.of("recovery_min_apply_delay", "1h")), "");
         again.start();
-        int[] late = {0};
+        awaits(again, look -> true);
+        assertThat(data(again).received()).as("while the replay is held back").isZero();
+
+        again.configure(told(1, "", List.of(), Map.of("recovery_min_apply_delay", "0")), "");
         awaits(again, look -> {
             assertThat(look.received() == 0 || look.received() >= received)
                     .as("%s of %s", look, received)
                     .isTrue();
-            late[0] += look.received() < received ? 1 : 0;
             return look.received() > 0;
         });
-        assertThat(late[0]).as("looks at less than it has").isPositive();
     }
 
     @Test

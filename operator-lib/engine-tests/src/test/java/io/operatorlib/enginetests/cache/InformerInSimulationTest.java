@@ -29,8 +29,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** The informer against the API server's core, under the simulation: what is told is the difference of what was. */
+@Sampled
 class InformerInSimulationTest {
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
     private static final Caller OPERATOR = Caller.user("operator", Caller.MASTERS);
@@ -187,7 +190,7 @@ class InformerInSimulationTest {
 
     @Test
     void whateverHappensBetweenItAndTheServerTheStoreIsInTheEndWhatTheServerHas() {
-        Seeds.run("informer", 40, List.of(1_100L, 3_119L), seed -> {
+        Seeds.run("informer", Samples.size(8, 100), List.of(1_100L, 3_119L), seed -> {
             try (var world = new World(seed)) {
                 var random = new Random(seed);
                 int faults = 0;

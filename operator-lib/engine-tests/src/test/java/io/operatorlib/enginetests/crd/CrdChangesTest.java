@@ -15,15 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is said of each change of a definition, and what the change does to an object of the old shape. */
 class CrdChangesTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("changes of definitions");
-
     static List<CrdTrial> trials() {
         return Stream.concat(FieldChanges.all().stream(), WholeChanges.all().stream())
                 .toList();
@@ -65,12 +61,7 @@ class CrdChangesTest {
         }
     }
 
-    @Test
-    void onARealServerNothingThatIsCalledSafeHarmsAnObject() throws Exception {
-        REAL.with((api, scheduler) -> judge("kube-apiserver", api, scheduler));
-    }
-
-    private static void judge(String server, KubeApi api, Scheduler scheduler) {
+    static void judge(String server, KubeApi api, Scheduler scheduler) {
         long began = scheduler.nanoTime();
         var runs = new ArrayList<CrdTrialRun>();
         List<CrdTrial> trials = trials();

@@ -30,13 +30,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One custom resource with every Java type that has a schema, on the double and on a real server. */
+/** One custom resource with every Java type that has a schema. {@link CrdsOnRealServerIT} repeats it on a real server. */
 class JavaTypesOnServerTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("a CRD of all Java types");
-
     enum Mode {
         @SerializedName("Fast")
         FAST,
@@ -87,12 +83,7 @@ class JavaTypesOnServerTest {
         }
     }
 
-    @Test
-    void onARealServerEveryTypeIsStoredAsItWasWritten() throws Exception {
-        REAL.with(JavaTypesOnServerTest::check);
-    }
-
-    private static void check(KubeApi api, Scheduler scheduler) throws Exception {
+    static void check(KubeApi api, Scheduler scheduler) throws Exception {
         new CrdRegistrar(api, scheduler, "types").register(Crd.hub(KIND));
         Served.await(api, KindRef.of(KIND), scheduler);
         var spec = new Spec(

@@ -26,14 +26,10 @@ import java.util.List;
 import java.util.Random;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random types, compiled, made into definitions, and put to a server with values that fit and values that do not. */
 class SchemaShapesTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("random schemas");
-
     private static final int SHAPES = Integer.getInteger("operatorlib.crd.shapes", 120);
     private static final long SEED = Long.getLong("operatorlib.seed", 1);
 
@@ -51,28 +47,20 @@ class SchemaShapesTest {
             import org.jspecify.annotations.Nullable;
             """;
 
-    @TempDir
-    static Path dir;
-
     /** A definition of many shapes, each a field {@code s0}, {@code s1} and so on of the spec. */
     private record Group(Crd crd, List<Shape> shapes) {}
 
     @Test
-    void onTheDoubleEveryShapeIsAcceptedAndJudgesItsValues() throws Exception {
+    void onTheDoubleEveryShapeIsAcceptedAndJudgesItsValues(@TempDir Path dir) throws Exception {
         try (var sim = Sim.seeded(1)) {
-            judge("double", ApiServer.create(sim.scheduler()).as(Caller.ADMIN), sim.scheduler());
+            judge("double", ApiServer.create(sim.scheduler()).as(Caller.ADMIN), sim.scheduler(), dir);
         }
     }
 
-    @Test
-    void onARealServerEveryShapeIsAcceptedAndJudgesItsValues() throws Exception {
-        REAL.with((api, scheduler) -> judge("kube-apiserver", api, scheduler));
-    }
-
-    private static void judge(String name, KubeApi api, Scheduler scheduler) throws Exception {
+    static void judge(String name, KubeApi api, Scheduler scheduler, Path dir) throws Exception {
         long began = scheduler.nanoTime();
         var random = new Random(SEED);
-        List<Group> groups = groups(random);
+        List<Group> groups = groups(random, dir);
         var client = new KubeClient(api);
         for (Group group : groups) {
             assertThat(group.crd().yaml())
@@ -133,7 +121,7 @@ class SchemaShapesTest {
         }
     }
 
-    private static List<Group> groups(Random random) throws IOException, ClassNotFoundException {
+    private static List<Group> groups(Random random, Path dir) throws IOException, ClassNotFoundException {
         var drawn = new ArrayList<List<Shape>>();
         var sources = new ArrayList<String>();
         Path source = Files.createTempDirectory(dir, "shapes");

@@ -33,15 +33,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 class StorageMigrationTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("storage migration");
-
     private static final int OBJECTS = Integer.getInteger("operatorlib.crd.migrated", 400);
     private static final int KILLS = 10;
     private static final Duration PATIENCE = Duration.ofMinutes(20);
@@ -126,12 +122,7 @@ class StorageMigrationTest {
         }
     }
 
-    @Test
-    void onARealServerEveryObjectIsWrittenInTheNewVersionThoughItIsKilledTenTimes() throws Exception {
-        REAL.with((api, scheduler) -> migrate("kube-apiserver", api, scheduler));
-    }
-
-    private static void migrate(String server, KubeApi api, Scheduler scheduler) throws InterruptedException {
+    static void migrate(String server, KubeApi api, Scheduler scheduler) throws InterruptedException {
         var client = new KubeClient(api);
         new CrdRegistrar(api, scheduler, "operator").register(BEFORE);
         Served.await(api, KindRef.of(OLD), scheduler);
@@ -234,12 +225,7 @@ class StorageMigrationTest {
         }
     }
 
-    @Test
-    void objectsThatARealServerRefusesAreNamedAndTheirVersionStays() throws Exception {
-        REAL.with(StorageMigrationTest::refused);
-    }
-
-    private static void refused(KubeApi api, Scheduler scheduler) throws InterruptedException {
+    static void refused(KubeApi api, Scheduler scheduler) throws InterruptedException {
         var client = new KubeClient(api);
         new CrdRegistrar(api, scheduler, "operator").register(REFUSED_BEFORE);
         Served.await(api, KindRef.of(RESTED), scheduler);

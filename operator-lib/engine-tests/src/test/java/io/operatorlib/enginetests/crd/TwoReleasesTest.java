@@ -17,7 +17,6 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
@@ -26,17 +25,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Replicas and releases that put their definitions in place at the same time. */
 class TwoReleasesTest {
-    @RegisterExtension
-    static final RealServer REAL = new RealServer("two releases");
-
     /** How often the race is run, each time with another interleaving. */
-    private static final int RACES = Integer.getInteger("operatorlib.crd.races", 100);
-
-    private static final int REAL_RACES = 20;
+    private static final int RACES = Samples.size("operatorlib.crd.races", 30, 300);
 
     record OldSpec(@Maximum(5) int size) {}
 
@@ -45,12 +40,12 @@ class TwoReleasesTest {
     private static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
 
-    private static Crd old(String kind) {
+    static Crd old(String kind) {
         return Crd.hub(Kind.of("race.operatorlib.io", "v1", kind, OldSpec.class, Void.class))
                 .release("1.9.0");
     }
 
-    private static Crd recent(String kind) {
+    static Crd recent(String kind) {
         return Crd.hub(Kind.of("race.operatorlib.io", "v1", kind, NewSpec.class, Void.class))
                 .release("1.10.0");
     }
@@ -59,13 +54,14 @@ class TwoReleasesTest {
         return new KubeClient(api).get(CRDS, new ResourceKey("", crd.name()));
     }
 
-    private static void assertThatTheNewerStands(KubeApi api, Crd newer) {
+    static void assertThatTheNewerStands(KubeApi api, Crd newer) {
         JsonObject live = live(api, newer);
         assertThat(Json.object(live, "metadata", "annotations").toString()).contains("1.10.0");
         assertThat(live.toString()).contains("colour");
     }
 
     @Test
+    @Sampled
     void inAnyInterleavingOfFourReplicasOfTwoReleasesTheNewerDefinitionStays() {
         int written = 0;
         for (long seed = 1; seed <= RACES; seed++) {
@@ -92,35 +88,6 @@ class TwoReleasesTest {
         }
         System.out.printf(
                 "definitions of two releases: %d races, %.2f generations each%n", RACES, (double) written / RACES);
-    }
-
-    @Test
-    void onARealServerTheNewerDefinitionStays() throws Exception {
-        REAL.with((api, scheduler) -> {
-            for (int race = 0; race < REAL_RACES; race++) {
-                String kind = "Thing" + race;
-                var problems = new ArrayList<String>();
-                var tasks = new ArrayList<Scheduler.Task>();
-                for (Crd crd : List.of(old(kind), recent(kind), old(kind), recent(kind))) {
-                    tasks.add(scheduler.fork("replica", () -> register(api, scheduler, crd, problems)));
-                }
-                for (Scheduler.Task task : tasks) {
-                    assertThat(task.join(Duration.ofMinutes(1))).isTrue();
-                }
-                assertThat(problems).isEmpty();
-                assertThatTheNewerStands(api, recent(kind));
-            }
-        });
-    }
-
-    private static void register(KubeApi api, Scheduler scheduler, Crd crd, List<String> problems) {
-        try {
-            new CrdRegistrar(api, scheduler, "racer").register(crd);
-        } catch (InterruptedException | RuntimeException e) {
-            synchronized (problems) {
-                problems.add(String.valueOf(e));
-            }
-        }
     }
 
     record OtherSpec(String words) {}

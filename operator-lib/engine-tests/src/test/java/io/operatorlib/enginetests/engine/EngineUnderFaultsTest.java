@@ -29,11 +29,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
  * The engine between a user and an API server that is cut off, silent, slow, forgetful, busy or restored: nothing is
  * lost, nothing that is gone is acted for, nothing is decided on a state older than what was written.
  */
+@Sampled
 class EngineUnderFaultsTest {
     private static final Duration AT_LEAST = Duration.ofMinutes(10);
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -161,7 +164,7 @@ class EngineUnderFaultsTest {
 
     @Test
     void whateverHappensAllWishesAreGrantedInTheEndAndThenThereIsQuiet() {
-        Seeds.run("engine", 40, List.of(634L), seed -> {
+        Seeds.run("engine", Samples.size(8, 100), List.of(634L), seed -> {
             try (var trial = new Trial(seed)) {
                 int faults = 0;
                 var sim = trial.world.sim;

@@ -3,6 +3,9 @@ package io.operatorlib.enginetests.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.leader.Elector;
 import io.operatorlib.leader.LeaderElection;
@@ -85,6 +88,37 @@ class CandidateTest {
             sim.eventually(DURATION, "it is free", () -> two.status.free());
             one.fit = true;
             sim.eventually(DURATION, "somebody led since", () -> two.status.term() > term);
+        }
+    }
+
+    @Test
+    void t39_aReleasedLeaseIsTakenAtOnce() {
+        try (var sim = Sim.seeded(3)) {
+            var server = ApiServer.create(sim.scheduler());
+            var one = new Candidate(sim, server, "one", true);
+            sim.eventually(DURATION, "it leads", () -> one.status.leads());
+            var two = new Candidate(sim, server, "two", true);
+            sim.pass(DURATION);
+            assertThat(two.status.leads()).isFalse();
+
+            one.fit = false;
+            sim.eventually(SOON, "the other one leads", () -> two.status.leads());
+        }
+    }
+
+    @Test
+    void t40_anOldLeaseIsTakenAfterTheDurationThatItDeclares() {
+        try (var sim = Sim.seeded(4)) {
+            var server = ApiServer.create(sim.scheduler());
+            var leases = new KindRef("coordination.k8s.io", "v1", "Lease", "leases", true);
+            new KubeClient(server.as(Caller.ADMIN)).create(leases, "default", Json.parse("""
+                    {"metadata": {"name": "work"}, "spec": {"holderIdentity": "gone", "leaseDurationSeconds": 2,
+                     "acquireTime": "2020-01-01T00:00:00.000000Z", "renewTime": "2020-01-01T00:00:00.000000Z"}}"""), "test");
+            var one = new Candidate(sim, server, "one", true);
+
+            sim.pass(Duration.ofSeconds(2).minus(LOOK));
+            assertThat(one.status.leads()).isFalse();
+            sim.eventually(SOON, "it leads", () -> one.status.leads());
         }
     }
 }

@@ -7,6 +7,8 @@ import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Our own server over HTTPS. */
@@ -15,9 +17,13 @@ final class DoubleSite implements Site {
     private final ApiServerHttps https =
             ApiServerHttps.start(server, new RealScheduler(), ApiServerHttps.Listen.loopback());
     private final List<Landed> landed = new CopyOnWriteArrayList<>();
+    private final Set<String> watching = ConcurrentHashMap.newKeySet();
 
     DoubleSite() {
         server.observe(request -> {
+            if (request.verb().equals("watch") && request.resource().equals("leases")) {
+                watching.add(request.caller());
+            }
             if (request.mutating() && request.status() < 300 && request.caller().startsWith("writer-")) {
                 landed.add(new Landed(request.caller(), request.resource(), Instant.now()));
             }
@@ -48,6 +54,11 @@ final class DoubleSite implements Site {
     @Override
     public List<Landed> landed() {
         return landed;
+    }
+
+    @Override
+    public boolean watchesLeases(String pod) {
+        return watching.contains(pod);
     }
 
     @Override

@@ -6,10 +6,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Sampled
 class ElectionInSimulationTest {
-    private static final int SEEDS = Integer.getInteger("operatorlib.elector.seeds", 20);
+    private static final int SEEDS = Samples.size("operatorlib.elector.seeds", 4, 50);
     private static final long FIRST = Long.getLong("operatorlib.elector.seed", 0);
     private static final Duration TIME = Duration.ofMinutes(10);
 

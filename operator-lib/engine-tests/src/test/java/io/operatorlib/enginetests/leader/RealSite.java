@@ -1,6 +1,6 @@
 package io.operatorlib.enginetests.leader;
 
-import com.google.gson.JsonParser;
+import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -11,8 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A real kube-apiserver with an audit log. Its pods are objects without a kubelet, and have tokens of their own. */
 final class RealSite implements Site {
@@ -36,6 +37,11 @@ final class RealSite implements Site {
                   resources:
                   - group: ""
                     resources: [configmaps]
+                  - group: coordination.k8s.io
+                    resources: [leases]
+                - level: Metadata
+                  verbs: [watch]
+                  resources:
                   - group: coordination.k8s.io
                     resources: [leases]
                 - level: None
@@ -113,27 +119,40 @@ final class RealSite implements Site {
 
     @Override
     public List<Landed> landed() {
-        var landed = new ArrayList<Landed>();
+        return requestsOfPods()
+                .filter(event -> !isWatch(event))
+                .map(event -> new Landed(
+                        pod(event),
+                        Json.text(event, "objectRef", "resource"),
+                        Instant.parse(Json.text(event, "stageTimestamp"))))
+                .sorted(Comparator.comparing(Landed::at))
+                .toList();
+    }
+
+    @Override
+    public boolean watchesLeases(String pod) {
+        return requestsOfPods().anyMatch(event -> isWatch(event) && pod(event).equals(pod));
+    }
+
+    /** The audit events of the successful requests of pods. */
+    private Stream<JsonObject> requestsOfPods() {
         try {
-            for (String line : Files.readAllLines(audit)) {
-                if (!line.endsWith("}")) {
-                    continue; // the last one is being written
-                }
-                var event = JsonParser.parseString(line).getAsJsonObject();
-                var pods = Json.list(event, "user", "extra", POD);
-                long code = Json.number(0, event, "responseStatus", "code");
-                if (!pods.isEmpty() && code < 300) {
-                    landed.add(new Landed(
-                            pods.get(0).getAsString(),
-                            Json.text(event, "objectRef", "resource"),
-                            Instant.parse(Json.text(event, "stageTimestamp"))));
-                }
-            }
+            return Files.readAllLines(audit).stream()
+                    .filter(line -> line.endsWith("}")) // the last one may be incomplete
+                    .map(Json::parse)
+                    .filter(event -> !pod(event).isEmpty() && Json.number(0, event, "responseStatus", "code") < 300);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        landed.sort((a, b) -> a.at().compareTo(b.at()));
-        return landed;
+    }
+
+    private static boolean isWatch(JsonObject event) {
+        return Json.text(event, "verb").equals("watch");
+    }
+
+    private static String pod(JsonObject event) {
+        var pods = Json.list(event, "user", "extra", POD);
+        return pods.isEmpty() ? "" : pods.get(0).getAsString();
     }
 
     @Override

@@ -91,7 +91,7 @@ final class Replicas implements AutoCloseable {
     /** Until one has its caches synced, and waits or leads. */
     Replica ready(Replica replica) throws InterruptedException {
         await(replica.pod() + " is ready", () -> replica.said("all caches have synced"));
-        TimeUnit.MILLISECONDS.sleep(300); // for its watch of the lease to be open
+        await(replica.pod() + " watches the Lease", () -> site.watchesLeases(replica.pod()));
         return replica;
     }
 

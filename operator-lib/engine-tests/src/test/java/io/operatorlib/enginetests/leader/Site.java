@@ -28,6 +28,9 @@ interface Site extends AutoCloseable {
     /** All writes of pods so far that landed, in their order. */
     List<Landed> landed();
 
+    /** Whether that pod has opened a watch of Leases. */
+    boolean watchesLeases(String pod);
+
     @Override
     void close() throws IOException;
 }

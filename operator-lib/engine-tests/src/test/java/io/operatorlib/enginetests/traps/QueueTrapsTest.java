@@ -9,10 +9,12 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.QueueMetrics;
 import io.operatorlib.internal.queue.WorkQueue;
+import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Back-off that shrinks, a rate that all objects share, delayed adds that are dropped. */
 class QueueTrapsTest {
@@ -42,23 +44,23 @@ class QueueTrapsTest {
     @Test
     void t3_aThousandObjectsThatFailOnceDoNotWaitForEachOther() throws InterruptedException {
         var theirs = new DefaultControllerRateLimiter<Integer>();
-        Duration last = Duration.ZERO;
-        var scheduler = new RealScheduler();
-        var ours = new WorkQueue<Integer>(scheduler, Backoff.RECONCILE, QueueMetrics.NONE);
-        for (int i = 0; i < OBJECTS; i++) {
-            last = theirs.when(i);
-            ours.retry(i);
+        try (var sim = Sim.seeded(1)) {
+            Duration last = Duration.ZERO;
+            var ours = new WorkQueue<Integer>(sim.scheduler(), Backoff.RECONCILE, QueueMetrics.NONE);
+            for (int i = 0; i < OBJECTS; i++) {
+                last = theirs.when(i);
+                ours.retry(i);
+            }
+            for (int i = 0; i < OBJECTS; i++) {
+                ours.done(ours.take().orElseThrow());
+            }
+            assertThat(sim.elapsed()).isLessThanOrEqualTo(Backoff.RECONCILE.first());
+            SideBySide.tell("T3", "the last of a thousand waits " + last, "all are back after " + sim.elapsed());
         }
-        long began = scheduler.nanoTime();
-        for (int i = 0; i < OBJECTS; i++) {
-            ours.done(ours.take().orElseThrow());
-        }
-        var took = Duration.ofNanos(scheduler.nanoTime() - began);
-        assertThat(took).isLessThan(Duration.ofSeconds(10));
-        SideBySide.tell("T3", "the last of a thousand waits " + last, "all are back after " + took);
     }
 
     @Test
+    @Timeout(120) // if a key is lost, the wait for it never ends
     void t4_noneOfManyDelayedAddsIsLost() throws InterruptedException {
         var theirs = new DefaultDelayingQueue<Integer>();
         for (int i = 0; i < DELAYED; i++) {

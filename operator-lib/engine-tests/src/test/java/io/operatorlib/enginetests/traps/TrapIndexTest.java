@@ -65,7 +65,7 @@ class TrapIndexTest {
     private static Set<String> tests() throws IOException {
         var tests = new TreeSet<String>();
         try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
-            files.filter(file -> file.toString().endsWith("Test.java")
+            files.filter(file -> file.toString().matches(".*(Test|IT)[.]java")
                             && !file.toString().contains("/target/")
                             && file.toString().contains("src/test"))
                     .forEach(file -> addTests(tests, file));

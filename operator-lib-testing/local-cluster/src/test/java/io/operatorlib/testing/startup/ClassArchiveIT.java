@@ -1,0 +1,122 @@
+package io.operatorlib.testing.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import java.io.File;
+import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClassArchiveIT {
+    private final Path app;
+    private final Path manifest;
+
+    ClassArchiveIT(@TempDir Path folder) throws IOException {
+        app = folder.resolve("app");
+        Files.createDirectories(app.resolve("lib"));
+        manifest = Files.writeString(
+                folder.resolve("note.yaml"),
+                "{apiVersion: example.com/v1, kind: Note, metadata: {name: a}, spec: {text: hi}}");
+    }
+
+    static final class Notes {
+        record Text(String text) {}
+
+        record LoadedByReconcile(Text text) {}
+
+        public static void main(String[] arguments) {
+            var kind = Kind.of("example.com", "v1", "Note", Text.class, Text.class);
+            Operator.named("notes")
+                    .crd(Crd.hub(kind))
+                    .controller(
+                            Controller.of(kind).reconcile(seen -> Plan.of(new LoadedByReconcile(seen.spec()).text())))
+                    .httpPort(0)
+                    .run(arguments);
+        }
+    }
+
+    /** Sees each class that is loaded, like the agents of profilers and of OpenTelemetry, and loads those of the JDK. */
+    public static final class Agent {
+        private Agent() {}
+
+        public static void premain(String options, Instrumentation jvm) throws IOException {
+            jvm.addTransformer(new ClassFileTransformer() {});
+            for (String line : Files.readAllLines(Path.of("classes.lst"))) {
+                if (line.startsWith("java/")) {
+                    Class.forName(Object.class.getModule(), line.split(" ")[0].replace('/', '.'));
+                }
+            }
+        }
+    }
+
+    private Path agent() throws IOException {
+        var attributes = new Manifest();
+        attributes.getMainAttributes().putValue("Manifest-Version", "1.0");
+        attributes.getMainAttributes().putValue("Premain-Class", Agent.class.getName());
+        Path jar = app.resolveSibling("agent.jar");
+        new JarOutputStream(Files.newOutputStream(jar), attributes).close();
+        return jar;
+    }
+
+    @Test
+    void theArchiveHasTheClassesOfAReconcileAndWorksInAnotherFolderAndWithAnAgent() throws Exception {
+        int number = 0;
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            Path jar = app.resolve("lib/" + number++ + ".jar");
+            if (Files.isDirectory(Path.of(entry))) {
+                ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, "c0f", jar.toString(), "-C", entry, ".");
+            } else {
+                Files.copy(Path.of(entry), jar);
+            }
+        }
+
+        archive(Notes.class.getName());
+
+        assertThat(app.resolve("classes.lst")).content().contains("$LoadedByReconcile");
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process operator = new ProcessBuilder(
+                        java, "-Xshare:on", "-verbose:class", "-javaagent:" + agent(), "@operator.args", "crds")
+                .directory(Files.move(app, app.resolveSibling("moved")).toFile())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(operator.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("io.operatorlib.Operator source: shared objects file", "name: notes.example.com");
+    }
+
+    @Test
+    void anOperatorThatEndsIsReportedWithItsOutput() throws IOException {
+        Files.createFile(app.resolve("lib/empty.jar"));
+        assertThatThrownBy(() -> archive("com.example.Misspelled"))
+                .hasMessageContainingAll("exit code 1", "com.example.Misspelled");
+    }
+
+    @Test
+    void wrongInputIsRefusedWithAdvice() throws IOException {
+        assertThatThrownBy(() -> archive("Main")).hasMessageContaining("copy the operator's jar");
+        Files.createFile(app.resolve("lib/empty.jar"));
+        Files.writeString(manifest, "kind: Note");
+        assertThatThrownBy(() -> archive("Main")).hasMessageContaining("apiVersion, kind and metadata.name");
+        Files.delete(manifest);
+        assertThatThrownBy(() -> archive("Main")).hasMessageContaining("there is no file " + manifest);
+    }
+
+    private void archive(String mainClass) throws IOException, InterruptedException {
+        ClassArchive.main(new String[] {app.toString(), mainClass, manifest.toString()});
+    }
+}

@@ -1,0 +1,108 @@
+package io.operatorlib.enginetests.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.util.ClientBuilder;
+import io.kubernetes.client.util.KubeConfig;
+import io.operatorlib.internal.kube.ClientJavaKubeApi;
+import io.operatorlib.leader.FencingPolicy;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiRequest.Method;
+import io.operatorlib.spi.KubeApi;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import testsupport.Programs;
+
+/** A fencing policy on a real kube-apiserver. The benchmark {@code FenceLag} measures how soon it takes effect. */
+class FencingPolicyIT {
+    private static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/default/leases/writer";
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final FencingPolicy POLICY = FencingPolicy.of(
+                    LeaderElection.lease("writer").namespace("default"), RealSite.ACCOUNT)
+            .fencing("", "configmaps");
+
+    @Test
+    void onlyThePodThatHoldsTheLeaseCanWrite() throws Exception {
+        Path assets = Programs.kubernetes();
+        try (var site = new RealSite(assets)) {
+            KubeApi a = clientOf(site, "writer-a");
+            KubeApi b = clientOf(site, "writer-b");
+            for (String document : POLICY.manifest().split("(?m)^---\n")) {
+                apply(site.admin(), document);
+            }
+            ok(site.admin(), Method.POST, LEASE.replace("/writer", ""), "{\"metadata\":{\"name\":\"writer\"}}");
+            ok(site.admin(), Method.POST, MAPS, "{\"metadata\":{\"name\":\"page\"}}");
+            hold(site.admin(), "writer-a");
+            awaitRefusal(b);
+            assertThat(write(a)).as("the holder writes").isEqualTo(200);
+
+            hold(site.admin(), "writer-b");
+            awaitRefusal(a);
+            assertThat(write(b)).as("the next holder writes").isEqualTo(200);
+        }
+    }
+
+    private static KubeApi clientOf(RealSite site, String pod) throws Exception {
+        String config = site.kubeconfig(pod, site.port());
+        return new ClientJavaKubeApi(ClientBuilder.kubeconfig(KubeConfig.loadKubeConfig(new StringReader(config)))
+                .build());
+    }
+
+    private static void apply(KubeApi admin, String yaml) {
+        boolean binding = yaml.contains("PolicyBinding\n");
+        String kind = binding ? "validatingadmissionpolicybindings" : "validatingadmissionpolicies";
+        try (var reply = admin.send(
+                ApiRequest.of(Method.PATCH, "/apis/admissionregistration.k8s.io/v1/" + kind + "/writer-fence")
+                        .with("fieldManager", "test")
+                        .with("fieldValidation", "Strict")
+                        .withBody("application/apply-patch+yaml", yaml))) {
+            assertThat(reply.ok()).as(reply.text()).isTrue();
+        }
+    }
+
+    private static void ok(KubeApi api, Method method, String path, String body) {
+        try (var reply = api.send(ApiRequest.of(method, path).withBody("application/json", body))) {
+            assertThat(reply.ok()).as(reply.text()).isTrue();
+        }
+    }
+
+    private static void hold(KubeApi admin, String pod) {
+        try (var reply = admin.send(ApiRequest.of(Method.PATCH, LEASE)
+                .withBody(
+                        "application/merge-patch+json",
+                        "{\"spec\":{\"leaseDurationSeconds\":15,\"holderIdentity\":\"" + pod + "_0123\"}}"))) {
+            assertThat(reply.ok()).as(reply.text()).isTrue();
+        }
+    }
+
+    private static int write(KubeApi api) {
+        try (var reply = api.send(ApiRequest.of(Method.PATCH, MAPS + "/page")
+                .withBody("application/merge-patch+json", "{\"data\":{\"n\":\"" + System.nanoTime() + "\"}}"))) {
+            String text = reply.text();
+            if (!reply.ok()) {
+                assertThat(text).contains("the lease is held by");
+            }
+            return reply.status();
+        }
+    }
+
+    private static void awaitRefusal(KubeApi former) throws InterruptedException {
+        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        while (true) {
+            try (var reply = former.send(ApiRequest.of(Method.PATCH, MAPS + "/page")
+                    .withBody("application/merge-patch+json", "{\"data\":{\"n\":\"" + System.nanoTime() + "\"}}"))) {
+                String text = reply.text();
+                if (reply.status() == 403 || reply.status() == 422) {
+                    assertThat(text).contains("the lease is held by");
+                    return;
+                }
+            }
+            assertThat(System.nanoTime()).isLessThan(end);
+            TimeUnit.MILLISECONDS.sleep(50);
+        }
+    }
+}

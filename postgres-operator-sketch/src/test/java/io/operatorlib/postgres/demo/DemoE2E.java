@@ -1,0 +1,37 @@
+package io.operatorlib.postgres.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.testing.story.Teller;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import testsupport.Prerequisites;
+import testsupport.Programs;
+
+/**
+ * What {@code ./quickstart postgres} tells; half of it, where the property {@code operatorlib.postgres.whole} is not set.
+ * Then what only a test does: faults that come by seed.
+ */
+@Timeout(3600) // it takes about a minute where nothing else runs; fifty episodes take a quarter of an hour
+class DemoE2E {
+    /** What the simulation cannot show: the clock of a process that stands still, and the gate in front of real PostgreSQL. */
+    private static final List<Fault> DAILY = List.of(Fault.FROZEN);
+
+    @Test
+    void noAcknowledgedWriteIsLostOrTakenByTwoInTheLifeOfACluster() throws Exception {
+        Prerequisites.require(Machine.runsPodsAsOthers(), "root, to run pods as other users");
+        var machine = Machine.with(Programs.postgres());
+        long seed = Long.getLong("operatorlib.seed", 1);
+        int episodes = Integer.getInteger("operatorlib.postgres.episodes", 0);
+        var teller = new Teller(System.out, false);
+        DemoCluster.tell(machine, OperatorByName.class, seed, teller, (admin, demo, network) -> {
+            demo.create();
+            assertThat(demo.live(Boolean.getBoolean("operatorlib.postgres.whole")))
+                    .isEmpty();
+            new Episodes(machine, admin, new FaultInjector(admin, network, seed, teller), teller, true)
+                    .run(episodes == 0 ? DAILY : Episodes.faults(episodes, seed));
+            demo.delete();
+        });
+    }
+}

@@ -1,5 +1,9 @@
 package io.operatorlib.postgres.sim;
 
+import testsupport.Samples;
+import testsupport.Sampled;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.ApiFault;
@@ -15,12 +19,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** The real operator and the real instances on the model of PostgreSQL, under their shipped roles, hurt by seeds. */
+/** The real operator and the real instances on the model of PostgreSQL, under their shipped roles, with seeded faults. */
+@Sampled
 class PostgresChaosTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
-    @ChaosTest(seeds = 2, minutes = 2)
-    void whateverHappensOneWritesNoneIsLostThatMustNotBeAndTheClusterIsWholeInTheEnd(Chaos chaos) {
+    @Test
+    void underAnyFaultsThereIsOnePrimaryNoGuardedWriteIsLostAndTheClusterRecovers() {
+        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 4)).over(Duration.ofMinutes(2));
         var report = chaos.play(scenario());
         System.out.println(report.line());
         assertThat(report.times()).isNotEmpty();

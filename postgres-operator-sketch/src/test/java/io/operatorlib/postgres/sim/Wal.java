@@ -13,15 +13,26 @@ final class Wal {
     record Branch(int timeline, long begin) {}
 
     private final @Nullable Wal before;
+
+    /** An earlier log, at distances like those of skew binary numbers, so that a search takes logarithmic time. */
+    private final Wal jump;
+
+    private final int records;
     private final long end;
     private final List<Branch> history;
     private final String line;
 
     private Wal(@Nullable Wal before, long end, List<Branch> history, String line) {
         this.before = before;
+        this.records = before == null ? 0 : before.records + 1;
+        this.jump = before == null ? this : before.jumpOfNext();
         this.end = end;
         this.history = history;
         this.line = line;
+    }
+
+    private Wal jumpOfNext() {
+        return records - jump.records == jump.records - jump.jump.records ? jump.jump : this;
     }
 
     /** The log of data that was just made. */
@@ -66,8 +77,8 @@ final class Wal {
     /** Tells whether this log begins with that one. */
     boolean has(Wal other) {
         Wal at = this;
-        while (at != null && at.end > other.end) {
-            at = at.before;
+        while (at.records > other.records) {
+            at = at.jump.records >= other.records ? at.jump : Objects.requireNonNull(at.before);
         }
         return at == other;
     }

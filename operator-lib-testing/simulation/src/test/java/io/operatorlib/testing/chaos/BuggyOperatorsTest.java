@@ -1,5 +1,7 @@
 package io.operatorlib.testing.chaos;
 
+import testsupport.Samples;
+import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -14,11 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Sampled
 class BuggyOperatorsTest {
     /** A failure with more steps than this is hard to understand. */
     private static final int FEW = 3;
 
-    private static final int SEEDS = 20;
+    private static final int SEEDS = Samples.size(6, 20);
+
+    private static final int SEEDS_FOR_ALL_FAULTS = 20;
 
     /** Most bugs need a few seeds; one needs a crash at one of two moments out of many. */
     private static final int MOST_SEEDS = 60;
@@ -66,10 +71,10 @@ class BuggyOperatorsTest {
     @Test
     void theOperatorWithoutBugsPasses() {
         var scenario = BuggyOperator.SOUND.scenario();
-        var report = Chaos.of(SEEDS).play(scenario);
+        var report = Chaos.of(SEEDS_FOR_ALL_FAULTS).play(scenario);
         System.out.println(report.line());
         System.out.println(report.table());
-        assertThat(report.seeds()).isEqualTo(SEEDS);
+        assertThat(report.seeds()).isEqualTo(SEEDS_FOR_ALL_FAULTS);
         assertThat(report.times().keySet()).hasSizeGreaterThan(20);
         var table = Chaos.of(1).crashPoints(scenario).orThrow();
         System.out.println(table.line());
@@ -78,7 +83,7 @@ class BuggyOperatorsTest {
 
     @Test
     void twoReplicasWithoutBugsPassWhateverHappensToTheirLease() {
-        var report = Chaos.of(SEEDS / 2).play(BuggyOperator.SOUND.elected());
+        var report = Chaos.of(SEEDS_FOR_ALL_FAULTS / 2).play(BuggyOperator.SOUND.elected());
         System.out.println(report.line());
         assertThat(report.times().keySet())
                 .contains("the Lease is stolen", "the Lease is deleted", "one replica is cut off");

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.linearizability;
 
+import testsupport.Samples;
+import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -14,8 +16,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Sampled
 class LinearizabilityTest {
-    private static final int HISTORIES = 1_000;
+    private static final int HISTORIES = Samples.size(200, 1_000);
 
     private static Operation read(@Nullable String found, long called, long returned) {
         return new Operation("reader", "x", new Action.Read(found), called, returned);

@@ -450,7 +450,7 @@
       </build>
     </profile>
 
-    <!-- The sizes that promises name, where the daily ones are smaller. -->
+    <!-- Every crash point, and thousands of seeds. Add the profiles integration and e2e for their tests. -->
     <profile>
       <id>nightly</id>
       <properties>

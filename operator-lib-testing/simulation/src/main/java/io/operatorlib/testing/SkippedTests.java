@@ -7,7 +7,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * A JUnit extension that lists the skipped tests at the end of the test run, so that a green run does not hide them. For
- * tests that need a program, or rights, that not every machine has.
+ * tests that need a program, or permissions, that not every machine has. It only prints the list: end the test with
+ * {@code Assumptions.abort}, or JUnit counts it as passed.
  *
  * <pre>{@code
  * @RegisterExtension

@@ -16,7 +16,7 @@ import testsupport.Programs;
 @Timeout(3600) // it takes about a minute where nothing else runs; fifty episodes take a quarter of an hour
 class DemoE2E {
     /** What the simulation cannot show: the clock of a process that stands still, and the gate in front of real PostgreSQL. */
-    private static final List<Fault> DAILY = List.of(Fault.FROZEN);
+    private static final List<Fault> USUAL = List.of(Fault.FROZEN);
 
     @Test
     void noAcknowledgedWriteIsLostOrTakenByTwoInTheLifeOfACluster() throws Exception {
@@ -30,7 +30,7 @@ class DemoE2E {
             assertThat(demo.live(Boolean.getBoolean("operatorlib.postgres.whole")))
                     .isEmpty();
             new Episodes(machine, admin, new FaultInjector(admin, network, seed, teller), teller, true)
-                    .run(episodes == 0 ? DAILY : Episodes.faults(episodes, seed));
+                    .run(episodes == 0 ? USUAL : Episodes.faults(episodes, seed));
             demo.delete();
         });
     }

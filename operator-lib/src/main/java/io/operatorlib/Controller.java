@@ -1,8 +1,8 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
-import io.operatorlib.internal.engine.write.RunningAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -242,13 +242,13 @@ public record Controller<S, T>(
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with a deadline for each poll. */
     public <E> Controller<S, T> polls(
             Class<E> type, Duration interval, Duration deadline, ExternalStateSource<S, T, E> source) {
-        return polling(new Observation<>(type, seen -> interval, deadline, source::poll));
+        return polling(DeprecatedTypes.storedSource(type, seen -> interval, deadline, source));
     }
 
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with an interval that depends on the resource. */
     public <E> Controller<S, T> polls(
             Class<E> type, Function<Observed<S, T>, Duration> interval, ExternalStateSource<S, T, E> source) {
-        return polling(new Observation<>(type, interval, OBSERVATION_DEADLINE, source::poll));
+        return polling(DeprecatedTypes.storedSource(type, interval, OBSERVATION_DEADLINE, source));
     }
 
     /**
@@ -266,8 +266,7 @@ public record Controller<S, T>(
             Class<E> type,
             Function<Observed<S, T>, Duration> interval,
             ReferenceSource<S, T, O, E> source) {
-        var objects = new ReferencedObjects<>(Selection.of(kind), source);
-        return polling(new Observation<>(type, interval, OBSERVATION_DEADLINE, objects));
+        return polls(type, interval, new ReferencedObjects<>(Selection.of(kind), source));
     }
 
     private Controller<S, T> polling(Observation<S, T, ?> more) {
@@ -283,10 +282,9 @@ public record Controller<S, T>(
      * As {@link #handles(Class, ActionHandler)}, with a deadline for each action. A handler that exceeds it is
      * interrupted, the action has failed, and the steps after it are skipped.
      */
-    @SuppressWarnings("deprecation") // the record keeps the former type of handlers
     public <A extends ExternalAction> Controller<S, T> handles(
             Class<A> type, Duration deadline, ActionHandler<A, S, T> handler) {
-        return handling(new Performance<>(type, deadline, RunningAction.performer(handler)));
+        return handling(DeprecatedTypes.storedHandler(type, deadline, handler));
     }
 
     private Controller<S, T> handling(Performance<?, S, T> more) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What may know what. */
 class LayersTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.operatorlib");
 

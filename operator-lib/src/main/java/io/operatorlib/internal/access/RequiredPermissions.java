@@ -7,6 +7,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.LinkedHashMap;
@@ -111,7 +112,7 @@ public final class RequiredPermissions {
         controller.owned().forEach(this::addWatched);
         controller.watched().forEach(watched -> addWatched(watched.selection()));
         controller.observations().forEach(observation -> {
-            if (observation.source() instanceof ReferencedObjects<?, ?, ?, ?> objects) {
+            if (DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
                 add(objects.kind(), "", "", Need.ALWAYS, List.of("get"));
             }
         });

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -39,8 +40,8 @@ final class WorkerSupervisor {
 
     /** The shortest deadline of a controller. */
     static Duration shortestDeadline(Controller<?, ?> controller) {
-        return controller.performers().stream()
-                .map(Controller.Performance::deadline)
+        return DeprecatedTypes.handlersOf(controller).stream()
+                .map(DeprecatedTypes.RegisteredHandler::deadline)
                 .reduce(controller.deadline(), (a, b) -> a.compareTo(b) < 0 ? a : b);
     }
 

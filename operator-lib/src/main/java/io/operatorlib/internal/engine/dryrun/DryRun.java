@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.dryrun;
 
-import io.operatorlib.Act;
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Shows what an operator would do now. Its engine runs with a {@link DryRunKubeApi}, and with performers that only
+ * Shows what an operator would do now. Its engine runs with a {@link DryRunKubeApi}, and with handlers that only
  * record the external actions. Each resource is reconciled once, after its external state is known.
  *
  * <p><b>Limits.</b> Imperative reconcilers are left out. Only the next step is shown, not what would follow from it.
@@ -24,7 +24,7 @@ public final class DryRun {
     private static final Duration STOP = Duration.ofSeconds(5);
 
     private final DryRunKubeApi api;
-    private final List<String> acts = new ArrayList<>();
+    private final List<String> actions = new ArrayList<>();
     private final Engine engine;
 
     public DryRun(String name, List<Controller<?, ?>> controllers, EngineSettings settings, OperatorEnvironment ports) {
@@ -45,27 +45,9 @@ public final class DryRun {
     }
 
     private <S, T> Controller<S, T> recording(Controller<S, T> controller) {
-        List<Controller.Performance<?, S, T>> performers = new ArrayList<>();
-        controller.performers().forEach(performance -> performers.add(recording(performance)));
-        return new Controller<>(
-                controller.kind(),
-                controller.owned(),
-                controller.watched(),
-                controller.observations(),
-                performers,
-                controller.finalizers(),
-                controller.gauges(),
-                controller.workers(),
-                controller.deadline(),
-                controller.reconciler());
-    }
-
-    @SuppressWarnings("deprecation") // controllers of programs that use the former name handle an Act
-    private <A extends Act, S, T> Controller.Performance<A, S, T> recording(
-            Controller.Performance<A, S, T> performance) {
-        return new Controller.Performance<>(performance.family(), performance.deadline(), (act, seen, permission) -> {
-            synchronized (acts) {
-                acts.add(seen.kind().kind() + " " + seen.resource().key() + ": " + act);
+        return DeprecatedTypes.withHandler(controller, (action, seen, context) -> {
+            synchronized (actions) {
+                actions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action);
             }
         });
     }
@@ -88,8 +70,8 @@ public final class DryRun {
             text.append(request).append('\n');
             lines.forEach(line -> text.append("  ").append(line).append('\n'));
         });
-        synchronized (acts) {
-            acts.forEach(act -> text.append("ACT ").append(act).append('\n'));
+        synchronized (actions) {
+            actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
         }
         if (text.isEmpty() && complete) {
             text.append("nothing would be done\n");

@@ -4,6 +4,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.external.FactTable.Poll;
 import io.operatorlib.internal.engine.external.FactTable.Slot;
@@ -63,7 +64,7 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
             Consumer<ResourceKey> sameAfterAction) {
         controller.observations().forEach(observation -> {
             observations.put(observation.type(), observation);
-            if (!(observation.source() instanceof ReferencedObjects<?, ?, ?, ?>)) {
+            if (!(DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?>)) {
                 changeable.add(observation.type());
             }
         });
@@ -145,7 +146,7 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
             LOG.warn(
                     "an external action is repeated because its effect does not show object={} action=\"{}\" times={}",
                     key,
-                    action.act(),
+                    action.action(),
                     last.get().times() + 1);
             return Duration.ZERO;
         }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
+import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
@@ -14,6 +15,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -91,9 +93,10 @@ public final class Observer<S, T> {
     /** Reads external state, or objects that the resource names. */
     @SuppressWarnings("unchecked") // a controller's sources are for its own resources
     public @Nullable Object poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
-        return observation.source() instanceof ReferencedObjects<?, ?, ?, ?> objects
+        ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(observation);
+        return source instanceof ReferencedObjects<?, ?, ?, ?> objects
                 ? ((ReferencedObjects<S, T, ?, ?>) objects).read(seen, client, reader.codec())
-                : observation.source().observe(seen);
+                : source.poll(seen);
     }
 
     /** The metadata of a resource; empty if it does not exist. */

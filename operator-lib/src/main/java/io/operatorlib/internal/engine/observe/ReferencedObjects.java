@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.FactSource;
+import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.ReferenceSource;
 import io.operatorlib.ResourceKey;
@@ -16,9 +16,8 @@ import java.time.Duration;
  * The objects of one kind that resources name. They are read one by one, because watching all objects of the kind may need much
  * memory, and the permission to list them.
  */
-@SuppressWarnings("deprecation") // a controller keeps its sources under their former name
 public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
-        Selection<O, O> selection, ReferenceSource<S, T, O, E> source) implements FactSource<S, T, E> {
+        Selection<O, O> selection, ReferenceSource<S, T, O, E> source) implements ExternalStateSource<S, T, E> {
     /** Until a changed object is noticed: short for a person who waits, and one small request for each object. */
     public static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -35,7 +34,7 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
     }
 
     @Override
-    public E observe(Observed<S, T> seen) {
+    public E poll(Observed<S, T> seen) {
         throw new UnsupportedOperationException("only an operator can read objects");
     }
 }

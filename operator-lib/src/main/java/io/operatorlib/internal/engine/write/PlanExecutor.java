@@ -1,11 +1,12 @@
 package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Act;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -89,14 +90,13 @@ public final class PlanExecutor<S, T> {
      * @param number counts equal actions of the same plan
      * @param deleting whether the resource is being deleted: an action that cleans up is never taken for an earlier one
      */
-    @SuppressWarnings("deprecation") // plans of programs that use the former name hold an Act
-    public record PlannedAction(Act act, int number, boolean deleting) {
+    public record PlannedAction(ExternalAction action, int number, boolean deleting) {
         private static List<PlannedAction> in(Plan<?> plan, boolean deleting) {
-            var counts = new HashMap<Act, Integer>();
+            var counts = new HashMap<ExternalAction, Integer>();
             return plan.steps().stream()
                     .filter(Step.Perform.class::isInstance)
-                    .map(step -> ((Step.Perform) step).act())
-                    .map(act -> new PlannedAction(act, counts.merge(act, 1, Integer::sum), deleting))
+                    .map(step -> DeprecatedTypes.actionOf((Step.Perform) step))
+                    .map(action -> new PlannedAction(action, counts.merge(action, 1, Integer::sum), deleting))
                     .toList();
         }
     }

@@ -5,13 +5,9 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.ActionClient;
 import io.operatorlib.ActionContext;
-import io.operatorlib.ActionHandler;
 import io.operatorlib.CustomObject;
-import io.operatorlib.ExternalAction;
 import io.operatorlib.KubeApiException;
 import io.operatorlib.ObjectKind;
-import io.operatorlib.Performer;
-import io.operatorlib.Permission;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -32,8 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The context and the Kubernetes client of one external action. Writes take the same way as the steps of a plan. */
-@SuppressWarnings("deprecation") // a controller keeps its handlers in the type that takes a Permission
-public final class RunningAction implements Permission, ActionContext, ActionClient, AutoCloseable {
+final class RunningAction implements ActionContext, ActionClient, AutoCloseable {
     private final ReconcileAttempt attempt;
     private final Writer writer;
     private final Codec codec;
@@ -43,17 +38,6 @@ public final class RunningAction implements Permission, ActionContext, ActionCli
         this.attempt = attempt;
         this.writer = writer;
         this.codec = codec;
-    }
-
-    /** A handler in the type that a controller keeps. */
-    public static <A extends ExternalAction, S, T> Performer<A, S, T> performer(ActionHandler<A, S, T> handler) {
-        return (action, seen, permission) ->
-                handler.handle(action, seen, permission instanceof ActionContext context ? context : permission::ask);
-    }
-
-    @Override
-    public Duration ask() {
-        return attempt.permit();
     }
 
     @Override

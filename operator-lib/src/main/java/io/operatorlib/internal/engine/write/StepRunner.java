@@ -3,13 +3,14 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Act;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
 import io.operatorlib.ModelKind;
-import io.operatorlib.Permission;
 import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.NotOwnedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -25,6 +26,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ import java.util.stream.Stream;
  */
 public final class StepRunner<S, T> {
     private final Controller<S, T> controller;
+    private final List<RegisteredHandler<S, T>> handlers;
     private final Codec codec;
     private final Caches caches;
     private final Writer writer;
@@ -46,6 +49,7 @@ public final class StepRunner<S, T> {
 
     public StepRunner(Controller<S, T> controller, Codec codec, Caches caches, Writer writer) {
         this.controller = controller;
+        this.handlers = DeprecatedTypes.handlersOf(controller);
         this.codec = codec;
         this.caches = caches;
         this.writer = writer;
@@ -78,7 +82,7 @@ public final class StepRunner<S, T> {
         if (step instanceof Step.Delete delete) {
             return "Delete " + named(delete.target());
         }
-        return "Perform " + ((Step.Perform) step).act();
+        return "Perform " + DeprecatedTypes.actionOf((Step.Perform) step);
     }
 
     private String named(KubernetesObject object) {
@@ -133,7 +137,7 @@ public final class StepRunner<S, T> {
         if (step instanceof Step.Delete delete) {
             return delete(attempt, delete);
         }
-        return perform(attempt, ((Step.Perform) step).act(), from);
+        return perform(attempt, DeprecatedTypes.actionOf((Step.Perform) step), from);
     }
 
     private record Desired(ObjectRef target, JsonObject object) {}
@@ -317,28 +321,20 @@ public final class StepRunner<S, T> {
         return step.grace() == null || step.grace().toSeconds() >= current;
     }
 
-    @SuppressWarnings("deprecation") // plans of programs that use the former name hold an Act
-    private boolean perform(ReconcileAttempt attempt, Act act, Snapshot<S, T> from) throws Exception {
-        for (Controller.Performance<?, S, T> performance : controller.performers()) {
-            if (performance.family().isInstance(act)) {
-                attempt.allow(performance.deadline());
+    private boolean perform(ReconcileAttempt attempt, ExternalAction action, Snapshot<S, T> from) throws Exception {
+        for (RegisteredHandler<S, T> registered : handlers) {
+            if (registered.accepts(action)) {
+                attempt.allow(registered.deadline());
                 try (var running = new RunningAction(attempt, writer, codec)) {
-                    perform(performance, act, from, running);
+                    registered.handler().handle(action, from.seen(), running);
                 } finally {
                     attempt.allowAgain();
                 }
                 return true;
             }
         }
-        throw new IllegalStateException(
-                "no handler is registered for " + act.getClass().getSimpleName() + ": add .handles(...)");
-    }
-
-    @SuppressWarnings("deprecation")
-    private static <A extends Act, S, T> void perform(
-            Controller.Performance<A, S, T> performance, Act act, Snapshot<S, T> from, Permission permission)
-            throws Exception {
-        performance.performer().perform(performance.family().cast(act), from.seen(), permission);
+        throw new IllegalStateException("no handler is registered for "
+                + DeprecatedTypes.classOf(action).getSimpleName() + ": add .handles(...)");
     }
 
     private Optional<ObjectRef> target(Step.Target target) {

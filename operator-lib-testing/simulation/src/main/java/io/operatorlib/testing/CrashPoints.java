@@ -9,8 +9,13 @@ import java.util.List;
  * Runs a scenario once for each point at which its operator can crash or lose a reply: before each of its effects, after
  * it, and without a reply to it. An effect is a write to the API server or a call that changes an external system. Every
  * second crash is followed by a delay before the restart.
+ *
+ * <p>Assign the result to a {@link FaultReport}; that causes no deprecation warning:
+ *
+ * <pre>{@code
+ * FaultReport report = CrashPoints.of("greeting", 1, scenario).orThrow();
+ * }</pre>
  */
-@SuppressWarnings("deprecation") // programs use the earlier name of the result
 public final class CrashPoints {
     /** The delay of a restart: longer than the back-offs and timeouts that are expected to end in it. */
     private static final Duration DELAY = Duration.ofSeconds(45);
@@ -28,6 +33,7 @@ public final class CrashPoints {
      *
      * @param name the scenario's name in the report and in replay commands
      */
+    @SuppressWarnings("deprecation") // compiled programs link to this result type
     public static HarmTable of(String name, long seed, Scenario scenario) {
         return of(name, seed, 1, scenario);
     }
@@ -37,7 +43,12 @@ public final class CrashPoints {
      *
      * @param name the scenario's name in the report and in replay commands
      */
+    @SuppressWarnings("deprecation") // compiled programs link to this result type
     public static HarmTable of(String name, long seed, int every, Scenario scenario) {
+        return (HarmTable) allWays(name, seed, every, scenario);
+    }
+
+    private static FaultReport allWays(String name, long seed, int every, Scenario scenario) {
         int pairs = Integer.getInteger(PAIRS, 0);
         return pairs > 0
                 ? pairsOf(name, seed, every, pairs, scenario)
@@ -53,7 +64,7 @@ public final class CrashPoints {
      */
     public static FaultReport sample(String name, long seed, int every, Scenario scenario) {
         if (InjectionRuns.isSelectedByProperty() || Integer.getInteger(PAIRS, 0) > 0) {
-            return of(name, seed, every, scenario);
+            return allWays(name, seed, every, scenario);
         }
         return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
                 .enumerate("effects", CrashPoint.Moment.values().length, faultFree -> oneWayEach(faultFree, every));
@@ -71,7 +82,7 @@ public final class CrashPoints {
     }
 
     /** Injects faults at every n-th effect, each together with a second one at each of the following effects. */
-    static HarmTable pairsOf(String name, long seed, int every, int following, Scenario scenario) {
+    static FaultReport pairsOf(String name, long seed, int every, int following, Scenario scenario) {
         int moments = CrashPoint.Moment.values().length;
         return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
                 .enumerate("effects", moments * moments * following, faultFree -> pairs(faultFree, following));

@@ -1,8 +1,7 @@
 package io.operatorlib.testing.internal;
 
 import io.operatorlib.testing.BlindSpot;
-import io.operatorlib.testing.HarmPoint;
-import io.operatorlib.testing.HarmTable;
+import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InjectionPoint;
 import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.Sim;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * Runs a scenario with one seed: first without faults, to find the points at which faults can be injected, and then once for
  * each of these points.
  */
-@SuppressWarnings("deprecation") // its result has the earlier name, which programs use
 public final class InjectionRuns {
     /** The system property that runs one injection point only and prints its event log: {@code scenario/seed/number:WAY}. */
     public static final String REPLAY = "operatorlib.sim.replay";
@@ -87,7 +85,7 @@ public final class InjectionRuns {
      * @param ways how many kinds of fault there are for each moment
      * @param of finds the points in the run without faults
      */
-    public HarmTable enumerate(String what, int ways, Function<Sim, Moments> of) {
+    public FaultReport enumerate(String what, int ways, Function<Sim, Moments> of) {
         long begin = System.nanoTime();
         var moments = faultFree(of);
         var points = new ArrayList<>(moments.points());
@@ -97,7 +95,7 @@ public final class InjectionRuns {
                         () -> points.removeIf(point ->
                                 (point.number() - moments.before() - 1) % Integer.getInteger(EVERY, every) != 0));
         var failures = play(points, moments.all());
-        return new HarmTable(
+        return FaultReports.of(
                 name,
                 seed,
                 what,
@@ -139,9 +137,9 @@ public final class InjectionRuns {
         return moments.get(0);
     }
 
-    private List<HarmTable.Failure> play(List<InjectionPoint> points, List<String> moments) {
+    private List<FaultReport.Failure> play(List<InjectionPoint> points, List<String> moments) {
         var queue = new ConcurrentLinkedQueue<>(points);
-        var failures = new ConcurrentLinkedQueue<HarmTable.Failure>();
+        var failures = new ConcurrentLinkedQueue<FaultReport.Failure>();
         var workers = new ArrayList<Thread>();
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
             var worker = new Thread(() -> playAll(queue, moments, failures), "injection-" + i);
@@ -152,7 +150,7 @@ public final class InjectionRuns {
         workers.forEach(InjectionRuns::join);
         return failures.stream()
                 .sorted(Comparator.comparing(
-                                (HarmTable.Failure failure) -> failure.point().number())
+                                (FaultReport.Failure failure) -> failure.point().number())
                         .thenComparing(failure -> failure.point().toString()))
                 .toList();
     }
@@ -160,12 +158,12 @@ public final class InjectionRuns {
     private void playAll(
             ConcurrentLinkedQueue<InjectionPoint> points,
             List<String> moments,
-            ConcurrentLinkedQueue<HarmTable.Failure> failures) {
+            ConcurrentLinkedQueue<FaultReport.Failure> failures) {
         var threads = new SimThreads();
         for (var point = points.poll(); point != null; point = points.poll()) {
             var failure = play(threads, Optional.of(point), sim -> {});
             if (failure.isPresent()) {
-                failures.add(new HarmTable.Failure((HarmPoint) point, moments.get(point.number() - 1), failure.get()));
+                failures.add(FaultReports.failure(point, moments.get(point.number() - 1), failure.get()));
                 threads = new SimThreads();
             }
         }

@@ -10,9 +10,12 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <h2>Flow</h2>
  *
  * <pre>
- *            ┌────────────── version unknown: 410, too large, or fruitless ──────────────┐
+ *            ┌────────────── version unknown: 410, too large, or empty streams ──────────┐
  *            ▼                                                                            │
  *  start ─▶ Listing ── listed, handlers ran ──▶ Watching(version) ── the stream ended ──┐│
  *            │  ▲                                  ▲      │                              ││
@@ -74,6 +77,12 @@ public final class Informer {
     /** The end of a complete stream arrives within this time. If it arrives later, the connection was interrupted. */
     static final Duration LATE = Duration.ofSeconds(1);
 
+    /**
+     * After this many successive streams that end at once without an event, or watches that are refused, the version is
+     * considered unknown to the server.
+     */
+    static final int MAX_EMPTY_STREAMS = 4;
+
     private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
 
     private final KubeClient client;
@@ -81,15 +90,17 @@ public final class Informer {
     private final ListQuery query;
     private final Store store;
     private final Retries retries;
-    private final ListProgress progress;
+    private final Scheduler.Gate progress; // opens after each list, and at the stop
+    private final AtomicInteger lists = new AtomicInteger();
     private final AtomicReference<@Nullable ApiWatch> open = new AtomicReference<>();
-    private final OptionalKind kind;
+    private Optional<Runnable> servedChanged = Optional.empty(); // present if the kind may be missing
+    private volatile boolean synced;
     private volatile boolean stopped;
     private volatile boolean relist;
     private volatile Scheduler.@Nullable Task task;
 
     // used only by the informer's thread
-    private final FruitlessStreams fruitless = new FruitlessStreams();
+    private int emptyStreams;
     private boolean streamed = true;
 
     public Informer(KubeClient client, Scheduler scheduler, ListQuery query, List<ChangeHandler> handlers) {
@@ -111,9 +122,8 @@ public final class Informer {
         this.scheduler = scheduler;
         this.query = query;
         this.store = new Store(query.kind().toString(), projection, handlers);
-        this.kind = new OptionalKind(client, query.kind());
         this.retries = new Retries(scheduler, query);
-        this.progress = new ListProgress(scheduler);
+        this.progress = scheduler.gate();
     }
 
     public Store store() {
@@ -130,7 +140,7 @@ public final class Informer {
      * @param changed called when the API server begins or ceases to serve the kind
      */
     public void optional(Runnable changed) {
-        kind.allow(changed);
+        servedChanged = Optional.of(changed);
     }
 
     /** Adds a handler. It is notified of all stored objects before this returns, and of every change from then on. */
@@ -140,7 +150,7 @@ public final class Informer {
 
     /** Tells whether the store has been filled once and the handlers have run. */
     public boolean synced() {
-        return progress.synced();
+        return synced;
     }
 
     public InformerHealth health() {
@@ -149,7 +159,7 @@ public final class Informer {
 
     /** How often all objects have been listed. */
     public int lists() {
-        return progress.lists();
+        return lists.get();
     }
 
     /**
@@ -159,13 +169,14 @@ public final class Informer {
      * @return whether they were listed in time
      */
     public boolean relist(Duration atMost) throws InterruptedException {
-        int before = progress.lists();
+        int before = lists.get();
         relist = true;
         ApiWatch watch = open.get();
         if (watch != null) {
             watch.close();
         }
-        return progress.awaitListAfter(before, atMost);
+        await(() -> lists.get() != before, atMost);
+        return stopped || lists.get() != before;
     }
 
     /** Starts the informer in its own thread. Called once. */
@@ -188,7 +199,7 @@ public final class Informer {
         if (running != null) {
             running.interrupt();
         }
-        progress.stop();
+        progress.open();
     }
 
     /** Waits until the informer's thread has ended. Returns false if it has not ended in time. */
@@ -199,7 +210,19 @@ public final class Informer {
 
     /** Waits until the informer has synced. Returns false if it has not synced in time. */
     public boolean awaitSynced(Duration atMost) throws InterruptedException {
-        return progress.awaitSynced(atMost);
+        await(() -> synced, atMost);
+        return synced;
+    }
+
+    private void await(BooleanSupplier reached, Duration atMost) throws InterruptedException {
+        long end = scheduler.nanoTime() + atMost.toNanos();
+        while (!reached.getAsBoolean() && !stopped) {
+            long ticket = progress.ticket();
+            long left = end - scheduler.nanoTime();
+            if (!reached.getAsBoolean() && !stopped && (left <= 0 || !progress.await(ticket, Duration.ofNanos(left)))) {
+                return;
+            }
+        }
     }
 
     void run() {
@@ -237,7 +260,7 @@ public final class Informer {
                 follow(watch, stream);
             }
         } catch (ApiException e) {
-            if (kind.absent(e)) {
+            if (kindAbsent(e)) {
                 return withoutKind(began);
             }
             boolean served = e.code() != 400 && e.code() != 422;
@@ -256,8 +279,8 @@ public final class Informer {
     }
 
     private InformerState incomplete(InitialEvents initial) throws InterruptedException {
-        if (fruitless.tooMany() || initial.silent()) {
-            fruitless.reset();
+        if (countEmptyStream() || initial.silent()) {
+            emptyStreams = 0;
             streamed = false;
         }
         retries.failed("list", initial.problem());
@@ -272,7 +295,7 @@ public final class Informer {
             version =
                     client.list(query, json -> store.read(json).ifPresent(object -> objects.put(object.key(), object)));
         } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
-            if (e instanceof ApiException refused && kind.absent(refused)) {
+            if (e instanceof ApiException refused && kindAbsent(refused)) {
                 return withoutKind(began);
             }
             retries.failed("list", e);
@@ -282,14 +305,23 @@ public final class Informer {
         return new InformerState.Watching(version, false);
     }
 
+    /** Tells whether a refusal means that the API server does not serve the kind, and that this is allowed. */
+    private boolean kindAbsent(ApiException refusal) {
+        try {
+            return servedChanged.isPresent() && refusal.kindNotServed() && client.absent(query.kind());
+        } catch (ApiException | KubeApi.NoReplyException unknown) {
+            return false;
+        }
+    }
+
     /** Objects of a kind that is not served do not exist. */
     private InformerState withoutKind(long began) throws InterruptedException {
         boolean news = !retries.health().absent();
         store.replace(new TreeMap<>(), "", began);
         retries.absent();
-        progress.sync();
+        markSynced();
         if (news) {
-            kind.changed();
+            servedChanged.ifPresent(Runnable::run);
         }
         retries.pauseWhileAbsent();
         return new InformerState.Listing();
@@ -308,12 +340,18 @@ public final class Informer {
         retries.synced();
         if (appeared) {
             LOG.info("a kind is served now kind=\"{}\"", query.kind().title());
-            kind.changed();
+            servedChanged.ifPresent(Runnable::run);
         }
-        if (!progress.synced()) {
+        if (!synced) {
             LOG.debug("synced kind={} namespace={} objects={}", query.kind(), query.namespace(), objects.size());
         }
-        progress.listed();
+        lists.incrementAndGet();
+        markSynced();
+    }
+
+    private void markSynced() {
+        synced = true;
+        progress.open();
     }
 
     private InformerState watch(InformerState.Watching from) throws InterruptedException {
@@ -330,7 +368,7 @@ public final class Informer {
                 follow(watch, stream);
             }
         } catch (ApiException e) {
-            if (kind.absent(e)) {
+            if (kindAbsent(e)) {
                 return withoutKind(opened);
             }
             retries.failed("watch", e);
@@ -365,10 +403,10 @@ public final class Informer {
         }
         boolean useful = proper || stream.brought() > 0;
         if (useful) {
-            fruitless.reset();
+            emptyStreams = 0;
         }
-        if (stream.end() == WatchStream.End.FORGOTTEN || (!useful && fruitless.tooMany())) {
-            fruitless.reset();
+        if (stream.end() == WatchStream.End.FORGOTTEN || (!useful && countEmptyStream())) {
+            emptyStreams = 0;
             retries.failed("watch", stream.problem().isEmpty() ? "streams end without an event" : stream.problem());
             return new InformerState.Listing();
         }
@@ -390,7 +428,13 @@ public final class Informer {
             return true;
         }
         boolean passing = e.code() == 401 || e.code() == 403 || e.code() == 429 || e.code() == 503;
-        return !passing && fruitless.tooMany();
+        return !passing && countEmptyStream();
+    }
+
+    /** Counts one more, and tells whether that reaches {@link #MAX_EMPTY_STREAMS}. The count then begins again. */
+    private boolean countEmptyStream() {
+        emptyStreams = (emptyStreams + 1) % MAX_EMPTY_STREAMS;
+        return emptyStreams == 0;
     }
 
     private Duration streamTime() {

@@ -222,7 +222,7 @@ class InformerTest {
         cluster.sentBeforeTheEnd = 1;
         informer.run();
 
-        assertThat(cluster.initial).hasSize(FruitlessStreams.MOST);
+        assertThat(cluster.initial).hasSize(Informer.MAX_EMPTY_STREAMS);
         assertThat(cluster.lists()).isEqualTo(1);
         assertThat(fixture.events()).containsExactly("a added", "b added");
     }

@@ -112,7 +112,7 @@ class InformerWatchTest {
     @Test
     void t29_streamsThatEndAtOnceWithoutAWordMeanANewListInTheEnd() {
         cluster.put("a", "1");
-        for (int i = 0; i < FruitlessStreams.MOST; i++) {
+        for (int i = 0; i < Informer.MAX_EMPTY_STREAMS; i++) {
             cluster.thenEnd();
         }
         informer.run();

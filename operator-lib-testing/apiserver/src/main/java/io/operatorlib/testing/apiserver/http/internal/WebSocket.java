@@ -70,7 +70,7 @@ public final class WebSocket {
      * @return the message; empty if the client has closed the WebSocket
      * @throws IOException if the connection broke or the client violates the protocol
      */
-    Optional<byte[]> receive() throws IOException {
+    public Optional<byte[]> receive() throws IOException {
         var message = new ByteArrayOutputStream();
         while (true) {
             int head = in.readUnsignedByte();
@@ -123,12 +123,12 @@ public final class WebSocket {
     }
 
     /** Sends a text message. */
-    void sendText(String message) throws IOException {
+    public void sendText(String message) throws IOException {
         frame(TEXT, message.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Sends the closing handshake. */
-    synchronized void close() throws IOException {
+    public synchronized void close() throws IOException {
         if (!closed) {
             frame(CLOSE, new byte[] {(byte) (1000 >> 8), (byte) 1000});
             closed = true;

@@ -1,4 +1,4 @@
-/** Long-lived connections: watch streams, and {@code exec} and {@code portforward} over WebSockets. */
+/** Long-lived connections: WebSockets, {@code exec} and {@code portforward}, and their error replies. */
 @NullMarked
 package io.operatorlib.testing.apiserver.http.internal;
 

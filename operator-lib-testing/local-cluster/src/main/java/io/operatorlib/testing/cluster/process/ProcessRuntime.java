@@ -53,6 +53,9 @@ import org.slf4j.LoggerFactory;
  * root every container runs as this program's own user, whatever its pod asks for.
  */
 public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
+    /** As much of a termination message as a kubelet reads. */
+    private static final int TERMINATION_MESSAGE_BYTES = 4_096;
+
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRuntime.class);
 
     /** The kernel ends what is killed in milliseconds; after that time something is wrong with the machine. */
@@ -241,12 +244,21 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        String message = SetupScript.terminationMessage(started.sandbox());
+        String message = terminationMessage(started);
         Folders.delete(started.sandbox());
         processes.remove(container.id());
         String lastWords =
                 code == 0 || !message.isEmpty() ? message : started.log().lastWords();
         listener.exited(container.id(), new Exit(code, Instant.now(), lastWords));
+    }
+
+    /** What a container has written to its termination log; empty if it has written nothing. */
+    private static String terminationMessage(ContainerProcess ended) {
+        try (var file = Files.newInputStream(SetupScript.terminationLog(ended.sandbox()))) {
+            return new String(file.readNBytes(TERMINATION_MESSAGE_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return ""; // the container ended before its root was made
+        }
     }
 
     @Override

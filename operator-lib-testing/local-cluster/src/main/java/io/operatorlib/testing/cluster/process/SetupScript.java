@@ -1,8 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.cluster.kubelet.Container;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,9 +28,6 @@ record SetupScript(
         long parent,
         List<Bind> binds,
         Container container) {
-
-    /** As much of a termination message as a kubelet reads. */
-    private static final int TERMINATION_MESSAGE_BYTES = 4_096;
 
     private static final List<String> SYSTEM = List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32", "nix", "gnu");
     private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom", "tty");
@@ -162,14 +157,5 @@ record SetupScript(
 
     static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
-    }
-
-    /** What a container has written to its termination log; empty if it has written nothing. */
-    static String terminationMessage(Path sandbox) {
-        try (var file = Files.newInputStream(terminationLog(sandbox))) {
-            return new String(file.readNBytes(TERMINATION_MESSAGE_BYTES), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            return ""; // the container ended before its root was made
-        }
     }
 }

@@ -86,13 +86,7 @@ final class ContainerSlot {
     }
 
     /** Takes over another image, with which the container has to be restarted whatever its pod's policy is. */
-    boolean changeImage(Pod pod, long nowNanos) {
-        return pod.allContainers()
-                .filter(container -> Json.text(container, "name").equals(name))
-                .anyMatch(container -> changeImage(container, nowNanos));
-    }
-
-    private boolean changeImage(JsonObject newer, long nowNanos) {
+    boolean changeImage(JsonObject newer, long nowNanos) {
         String wanted = Json.text(newer, "image");
         if (wanted.equals(Json.text(spec, "image"))) {
             return false;

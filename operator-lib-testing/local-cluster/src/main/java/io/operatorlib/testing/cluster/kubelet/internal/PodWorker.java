@@ -131,9 +131,15 @@ public final class PodWorker {
         touched = true;
         pod = newer;
         status.seen(newer);
-        slots.stream()
-                .filter(slot -> slot.changeImage(newer, node.scheduler().nanoTime()))
-                .forEach(slot -> stop(slot, newer.grace(), "its image has changed, will be restarted"));
+        long now = node.scheduler().nanoTime();
+        for (ContainerSlot slot : slots) {
+            boolean changed = newer.allContainers()
+                    .filter(container -> Json.text(container, "name").equals(slot.name()))
+                    .anyMatch(container -> slot.changeImage(container, now));
+            if (changed) {
+                stop(slot, newer.grace(), "its image has changed, will be restarted");
+            }
+        }
     }
 
     public void gone() {

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -122,47 +121,14 @@ public record Controller<S, T>(
     @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
     public record Performance<A extends Act, S, T>(Class<A> family, Duration deadline, Performer<A, S, T> performer) {}
 
-    /** The components of a controller that is being changed. */
-    private static final class Draft<S, T> {
-        private final Kind<S, T> kind;
-        private List<Selection<?, ?>> owned = List.of();
-        private List<Watched<S, T, ?, ?>> watched = List.of();
-        private List<Observation<S, T, ?>> observations = List.of();
-        private List<Performance<?, S, T>> performers = List.of();
-        private List<String> finalizers = List.of();
-        private Function<Resource<S, T>, List<Measure>> gauges = none -> List.of();
-        private int workers = WORKERS;
-        private Duration deadline = DEADLINE;
-        private @Nullable Reconciler<S, T> reconciler;
-
-        private Draft(Kind<S, T> kind) {
-            this.kind = kind;
-        }
-
-        private Controller<S, T> build() {
-            return new Controller<>(
-                    kind, owned, watched, observations, performers, finalizers, gauges, workers, deadline, reconciler);
-        }
-    }
-
-    private Controller<S, T> with(Consumer<Draft<S, T>> change) {
-        var draft = new Draft<>(kind);
-        draft.owned = owned;
-        draft.watched = watched;
-        draft.observations = observations;
-        draft.performers = performers;
-        draft.finalizers = finalizers;
-        draft.gauges = gauges;
-        draft.workers = workers;
-        draft.deadline = deadline;
-        draft.reconciler = reconciler;
-        change.accept(draft);
-        return draft.build();
+    private ImmutableControllerDraft<S, T> draft() {
+        return ImmutableControllerDraft.of(
+                kind, owned, watched, observations, performers, finalizers, gauges, workers, deadline, reconciler);
     }
 
     /** A controller of this kind, to which you add what it watches and its reconciler. */
     public static <S, T> Controller<S, T> of(Kind<S, T> kind) {
-        return new Draft<>(kind).build();
+        return new Controller<>(kind, List.of(), List.of(), List.of(), List.of(), List.of(), none -> List.of(), WORKERS, DEADLINE, null);
     }
 
     /** Lets the reconciler see the objects of a type that the resource owns, and reconciles when one of them changes. */
@@ -180,7 +146,7 @@ public record Controller<S, T>(
 
     /** Lets the reconciler see the selected objects that the resource owns, and reconciles when one of them changes. */
     public Controller<S, T> owns(Selection<?, ?> selection) {
-        return with(draft -> draft.owned = plus(owned, selection));
+        return draft().withOwned(plus(owned, selection)).build();
     }
 
     /**
@@ -225,7 +191,7 @@ public record Controller<S, T>(
     }
 
     private Controller<S, T> watches(Watched<S, T, ?, ?> more) {
-        return with(draft -> draft.watched = plus(watched, more));
+        return draft().withWatched(plus(watched, more)).build();
     }
 
     /**
@@ -270,7 +236,7 @@ public record Controller<S, T>(
     }
 
     private Controller<S, T> polling(Observation<S, T, ?> more) {
-        return with(draft -> draft.observations = plus(observations, more));
+        return draft().withObservations(plus(observations, more)).build();
     }
 
     /** Sets the handler of the external actions that are of this type; plans run them with {@link Plan#run}. */
@@ -288,7 +254,7 @@ public record Controller<S, T>(
     }
 
     private Controller<S, T> handling(Performance<?, S, T> more) {
-        return with(draft -> draft.performers = plus(performers, more));
+        return draft().withHandlers(plus(performers, more)).build();
     }
 
     /**
@@ -296,7 +262,7 @@ public record Controller<S, T>(
      * only finalizers that it declares.
      */
     public Controller<S, T> finalizer(String name) {
-        return with(draft -> draft.finalizers = plus(finalizers, name));
+        return draft().withFinalizers(plus(finalizers, name)).build();
     }
 
     /**
@@ -305,12 +271,12 @@ public record Controller<S, T>(
      * @param measures a pure function, called at each reconcile
      */
     public Controller<S, T> gauges(Function<Resource<S, T>, List<Measure>> measures) {
-        return with(draft -> draft.gauges = measures);
+        return draft().withGauges(measures).build();
     }
 
     /** Reconciles up to that many resources at the same time. One resource is never reconciled twice at once. */
     public Controller<S, T> workers(int number) {
-        return with(draft -> draft.workers = number);
+        return draft().withWorkers(number).build();
     }
 
     /**
@@ -319,12 +285,12 @@ public record Controller<S, T>(
      * when many hang like that, the operator reports itself as unhealthy.
      */
     public Controller<S, T> deadline(Duration time) {
-        return with(draft -> draft.deadline = time);
+        return draft().withDeadline(time).build();
     }
 
     /** Sets the reconciler. */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
-        return with(draft -> draft.reconciler = planner);
+        return draft().withReconciler(planner).build();
     }
 
     /**

@@ -13,9 +13,7 @@ import io.operatorlib.spi.Tracing;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -38,31 +36,25 @@ public final class Operator {
     /** How long the argument {@code dry-run} waits for caches and external state: a person waits for its output. */
     private static final Duration DRY_RUN_LIMIT = Duration.ofMinutes(1);
 
-    private final OperatorParts parts;
+    private final ImmutableOperatorParts parts;
 
-    private Operator(OperatorParts parts) {
+    private Operator(ImmutableOperatorParts parts) {
         this.parts = parts;
-    }
-
-    private Operator with(Consumer<OperatorParts> change) {
-        OperatorParts copy = parts.copy();
-        change.accept(copy);
-        return new Operator(copy);
     }
 
     /** An operator with this name, to which you add CRDs and controllers. */
     public static Operator named(String name) {
-        return new Operator(new OperatorParts(name));
+        return new Operator(ImmutableOperatorParts.of(name));
     }
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */
     public Operator crd(Crd crd) {
-        return with(copy -> copy.crds = plus(copy.crds, crd));
+        return new Operator(parts.withCrds(plus(parts.crds(), crd)));
     }
 
     /** Sets what to do about the CRDs at startup; the default is {@link CrdPolicy#APPLY}. */
     public Operator crdPolicy(CrdPolicy other) {
-        return with(copy -> copy.policy = other);
+        return new Operator(parts.withPolicy(other));
     }
 
     /**
@@ -75,12 +67,12 @@ public final class Operator {
             throw new IllegalArgumentException(
                     "the controller of " + controller.kind() + " has no reconciler: add .reconcile(...)");
         }
-        return with(copy -> copy.controllers = plus(copy.controllers, controller));
+        return new Operator(parts.withControllers(plus(parts.controllers(), controller)));
     }
 
     /** Adds the options of the controllers of one kind: retry delays, event sources, and permissions of actions. */
     public Operator options(ControllerOptions options) {
-        return with(copy -> copy.options = plus(copy.options, options));
+        return new Operator(parts.withOptions(plus(parts.options(), options)));
     }
 
     private static <E> List<E> plus(List<E> list, E more) {
@@ -89,7 +81,7 @@ public final class Operator {
 
     /** Restricts the operator to these namespaces; an empty list means all. */
     public Operator namespaces(List<String> names) {
-        return with(copy -> copy.namespaces = List.copyOf(names));
+        return new Operator(parts.withNamespaces(names));
     }
 
     /**
@@ -99,7 +91,7 @@ public final class Operator {
      * @throws IllegalArgumentException if the key or the value cannot be that of a label
      */
     public Operator namespacesWithLabel(String key, String value) {
-        return with(copy -> copy.namespaceLabels = SelectedNamespaces.plus(copy.namespaceLabels, key, value));
+        return new Operator(parts.withNamespaceLabels(SelectedNamespaces.plus(parts.namespaceLabels(), key, value)));
     }
 
     /**
@@ -107,7 +99,7 @@ public final class Operator {
      * {@link #serve served}; the default is {@link #HTTP_PORT}, and zero stands for any free port.
      */
     public Operator httpPort(int otherPort) {
-        return with(copy -> copy.port = otherPort);
+        return new Operator(parts.withPort(otherPort));
     }
 
     /** Serves no probes and metrics by HTTP, for a program that does it itself. */
@@ -117,7 +109,7 @@ public final class Operator {
 
     /** Adds metrics of your own to the operator's registry, when it starts. */
     public Operator metrics(MeterBinder binder) {
-        return with(copy -> copy.metrics = plus(copy.metrics, binder));
+        return new Operator(parts.withMetrics(plus(parts.metrics(), binder)));
     }
 
     /**
@@ -125,7 +117,7 @@ public final class Operator {
      * synced.
      */
     public Operator leaderElection(LeaderElection by) {
-        return with(copy -> copy.election = by);
+        return new Operator(parts.withElection(by));
     }
 
     /**
@@ -133,7 +125,7 @@ public final class Operator {
      * {@link OperatorEnvironment} sets it.
      */
     public Operator tracing(Tracing to) {
-        return with(copy -> copy.tracing = to);
+        return new Operator(parts.withTracing(to));
     }
 
     /**
@@ -149,7 +141,7 @@ public final class Operator {
      * {@link #conversionWebhook}; the server need not convert anything.
      */
     public Operator webhookServer(ConversionServer server) {
-        return with(copy -> copy.conversion = Optional.of(server));
+        return new Operator(parts.withConversion(server));
     }
 
     /**
@@ -157,7 +149,7 @@ public final class Operator {
      * {@link #run} or {@link #serve served}.
      */
     public Operator admission(AdmissionWebhook<?> webhook) {
-        return with(copy -> copy.admission = plus(copy.admission, webhook));
+        return new Operator(parts.withAdmission(plus(parts.admission(), webhook)));
     }
 
     /**
@@ -192,7 +184,7 @@ public final class Operator {
 
     /** The operator's name, which is also the field manager of all that it applies. */
     public String name() {
-        return parts.name;
+        return parts.name();
     }
 
     /**
@@ -275,7 +267,7 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(name(), parts.controllers, parts.engineSettings(), environment).run(atMost);
+        return new DryRun(name(), parts.controllers(), parts.engineSettings(), environment).run(atMost);
     }
 
     /**
@@ -306,7 +298,7 @@ public final class Operator {
      */
     public void run(String... arguments) {
         switch (String.join(" ", arguments)) {
-            case "" -> OperatorProcess.run(name(), parts.tracing, this::serve);
+            case "" -> OperatorProcess.run(name(), parts.tracing(), this::serve);
             case "crds", "definitions" -> OperatorProcess.print(crdManifests());
             case "rbac", "roles" -> OperatorProcess.print(rbacManifests());
             case "dry-run" -> OperatorProcess.print(dryRun());

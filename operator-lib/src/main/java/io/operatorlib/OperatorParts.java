@@ -28,61 +28,61 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** What an {@link Operator} consists of, and how that is put together. No field changes once an operator has the parts. */
-final class OperatorParts {
+/** What an {@link Operator} consists of, and how that is put together. */
+@Value.Immutable(builder = false)
+abstract class OperatorParts {
     static final int NO_HTTP = -1;
 
-    final String name;
-    List<Crd> crds = List.of();
-    CrdPolicy policy = CrdPolicy.APPLY;
-    List<Controller<?, ?>> controllers = List.of();
-    List<ControllerOptions> options = List.of();
-    List<String> namespaces = List.of();
-    Map<String, String> namespaceLabels = Map.of();
-    int port = Operator.HTTP_PORT;
+    @Value.Parameter
+    abstract String name();
 
-    @Nullable
-    LeaderElection election;
+    abstract List<Crd> crds();
 
-    Tracing tracing = Tracing.NONE;
-    Optional<ConversionServer> conversion = Optional.empty();
-    List<AdmissionWebhook<?>> admission = List.of();
-    List<MeterBinder> metrics = List.of();
-
-    OperatorParts(String name) {
-        this.name = name;
+    @Value.Default
+    CrdPolicy policy() {
+        return CrdPolicy.APPLY;
     }
 
-    OperatorParts copy() {
-        var copy = new OperatorParts(name);
-        copy.crds = crds;
-        copy.policy = policy;
-        copy.controllers = controllers;
-        copy.options = options;
-        copy.namespaces = namespaces;
-        copy.namespaceLabels = namespaceLabels;
-        copy.port = port;
-        copy.election = election;
-        copy.tracing = tracing;
-        copy.conversion = conversion;
-        copy.admission = admission;
-        copy.metrics = metrics;
+    abstract List<Controller<?, ?>> controllers();
 
-        return copy;
+    abstract List<ControllerOptions> options();
+
+    abstract List<String> namespaces();
+
+    abstract Map<String, String> namespaceLabels();
+
+    @Value.Default
+    int port() {
+        return Operator.HTTP_PORT;
     }
+
+    abstract @Nullable LeaderElection election();
+
+    @Value.Default
+    Tracing tracing() {
+        return Tracing.NONE;
+    }
+
+    abstract Optional<ConversionServer> conversion();
+
+    abstract List<AdmissionWebhook<?>> admission();
+
+    abstract List<MeterBinder> metrics();
 
     String rbacManifests() {
+        LeaderElection election = election();
         RequiredPermissions needed =
                 election == null ? permissions() : permissions().electing(election.name());
-        conversion.ifPresent(needed::converting);
-        return new RbacManifests(needed, name, namespaces).yaml();
+        conversion().ifPresent(needed::converting);
+        return new RbacManifests(needed, name(), namespaces()).yaml();
     }
 
     String crdManifests() {
-        var here = conversion.map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
-        return crds.stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
+        var here = conversion().map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
+        return crds().stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
     }
 
     /** The CRD with its reference to the webhook, without certificates. */
@@ -92,45 +92,46 @@ final class OperatorParts {
     }
 
     private RequiredPermissions permissions() {
-        var permissions = RequiredPermissions.of(crds, policy, controllers);
-        options.forEach(each -> each.addPermissions(permissions));
-        if (!namespaceLabels.isEmpty()) {
+        var permissions = RequiredPermissions.of(crds(), policy(), controllers());
+        options().forEach(each -> each.addPermissions(permissions));
+        if (!namespaceLabels().isEmpty()) {
             permissions.require(SelectedNamespaces.KIND, "", List.of("list", "watch"));
         }
-        if (!admission.isEmpty()) {
+        if (!admission().isEmpty()) {
             for (AdmissionPhase phase : AdmissionPhase.values()) {
-                permissions.require(phase.kind(), name, List.of("get", "create", "patch"));
+                permissions.require(phase.kind(), name(), List.of("get", "create", "patch"));
             }
         }
         return permissions;
     }
 
     RunningOperator serve(OperatorEnvironment environment) {
-        if (!admission.isEmpty() && conversion.isEmpty()) {
+        if (!admission().isEmpty() && conversion().isEmpty()) {
             throw new IllegalStateException(
-                    "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name
+                    "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name()
                             + "\"))");
         }
         EngineSettings settings = engineSettings(); // throws before anything has started
+        LeaderElection election = election();
         LeaderElection here = election == null ? null : PodEnvironment.fill(election);
         String pod = System.getenv().getOrDefault("POD_IP", "");
-        int open = Math.max(port, 0);
+        int open = Math.max(port(), 0);
         return ServedOperator.start(
                 (same, preparation) -> start(settings, here, same, preparation),
                 new ServedOperator.Settings(
                         pod.isEmpty() ? new InetSocketAddress(open) : new InetSocketAddress(pod, open),
-                        port != NO_HTTP,
+                        port() != NO_HTTP,
                         permissions(),
-                        namespaces,
-                        conversion.map(PodEnvironment::fill),
-                        new AdmissionRules(name, admission, namespaces, namespaceLabels),
-                        crds),
+                        namespaces(),
+                        conversion().map(PodEnvironment::fill),
+                        new AdmissionRules(name(), admission(), namespaces(), namespaceLabels()),
+                        crds()),
                 environment);
     }
 
     RunningOperator start(OperatorEnvironment environment) {
         // this method runs no webhook server, but the CRDs must still refer to one
-        return start(engineSettings().withoutSources(), election, environment, crd -> declared(conversion, crd));
+        return start(engineSettings().withoutSources(), election(), environment, crd -> declared(conversion(), crd));
     }
 
     private RunningOperator start(
@@ -138,9 +139,13 @@ final class OperatorParts {
             @Nullable LeaderElection by,
             OperatorEnvironment environment,
             CrdRegistration.Preparation preparation) {
-        metrics.forEach(binder -> binder.bindTo(environment.meterRegistry()));
+        metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
         Supplier<Engine> engines = () -> new Engine(
-                name, controllers, settings, new CrdRegistration(crds, name, policy, preparation), environment);
+                name(),
+                controllers(),
+                settings,
+                new CrdRegistration(crds(), name(), policy(), preparation),
+                environment);
         return by == null
                 ? engines.get().start().lead(Leadership.uncontested())
                 : new ElectedEngine(by, engines, environment);
@@ -148,17 +153,17 @@ final class OperatorParts {
 
     EngineSettings engineSettings() {
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
-        for (ControllerOptions each : options) {
-            if (controllers.stream()
+        for (ControllerOptions each : options()) {
+            if (controllers().stream()
                     .noneMatch(controller -> KindRef.of(controller.kind()).equals(each.kind()))) {
                 throw new IllegalStateException(
-                        name + " has options for " + each.kind() + ", but no controller: add .controller(...)");
+                        name() + " has options for " + each.kind() + ", but no controller: add .controller(...)");
             }
             if (loops.put(each.kind(), each.loop()) != null) {
                 throw new IllegalStateException(
-                        name + " has two ControllerOptions for " + each.kind() + ": combine them");
+                        name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }
         }
-        return new EngineSettings(namespaces, namespaceLabels, loops);
+        return new EngineSettings(namespaces(), namespaceLabels(), loops);
     }
 }

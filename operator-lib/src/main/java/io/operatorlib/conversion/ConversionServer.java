@@ -4,7 +4,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * The conversion webhook that an operator serves in each of its replicas. Start with {@link #behindService} or
@@ -57,53 +56,27 @@ public record ConversionServer(
         }
     }
 
-    /** The components of a webhook that is being changed. */
-    private static final class Draft {
-        private String service = "";
-        private String url = "";
-        private String namespace = "";
-        private int port = PORT;
-        private String secret = "";
-        private boolean certificatesFromElsewhere;
-        private Duration authorityValidity = AUTHORITY_VALIDITY;
-        private Duration servingValidity = SERVING_VALIDITY;
-        private List<Conversion<?, ?>> conversions = List.of();
-
-        private ConversionServer build() {
-            return new ConversionServer(
-                    service,
-                    url,
-                    namespace,
-                    port,
-                    secret,
-                    certificatesFromElsewhere,
-                    authorityValidity,
-                    servingValidity,
-                    conversions);
-        }
+    private ImmutableConversionServerDraft draft() {
+        return ImmutableConversionServerDraft.of(
+                service,
+                url,
+                namespace,
+                port,
+                secret,
+                certificatesFromElsewhere,
+                authorityValidity,
+                servingValidity,
+                conversions);
     }
 
-    private ConversionServer with(Consumer<Draft> change) {
-        var draft = new Draft();
-        draft.service = service;
-        draft.url = url;
-        draft.namespace = namespace;
-        draft.port = port;
-        draft.secret = secret;
-        draft.certificatesFromElsewhere = certificatesFromElsewhere;
-        draft.authorityValidity = authorityValidity;
-        draft.servingValidity = servingValidity;
-        draft.conversions = conversions;
-        change.accept(draft);
-        return draft.build();
+    private static ConversionServer withDefaults(String service, String url, int port, String secret) {
+        return new ConversionServer(
+                service, url, "", port, secret, false, AUTHORITY_VALIDITY, SERVING_VALIDITY, List.of());
     }
 
     /** A webhook behind the Service with this name; its certificates are in the Secret with the same name. */
     public static ConversionServer behindService(String name) {
-        var draft = new Draft();
-        draft.service = name;
-        draft.secret = name;
-        return draft.build();
+        return withDefaults(name, "", PORT, name);
     }
 
     /**
@@ -117,44 +90,39 @@ public record ConversionServer(
         if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
             throw new IllegalArgumentException("the URL of a webhook must begin with https: " + url);
         }
-        var draft = new Draft();
-        draft.port = uri.getPort() < 0 ? 443 : uri.getPort();
-        draft.url = "https://" + uri.getHost() + ":" + draft.port + PATH;
-        draft.secret = secret;
-        return draft.build();
+        int port = uri.getPort() < 0 ? 443 : uri.getPort();
+        return withDefaults("", "https://" + uri.getHost() + ":" + port + PATH, port, secret);
     }
 
     /** Adds the conversion of a kind. */
     public ConversionServer converting(Conversion<?, ?> conversion) {
         var all = new ArrayList<>(conversions);
         all.add(conversion);
-        return with(draft -> draft.conversions = all);
+        return draft().withConversions(all).build();
     }
 
     /** Sets the namespace of the Service and the Secret. */
     public ConversionServer namespace(String otherNamespace) {
-        return with(draft -> draft.namespace = otherNamespace);
+        return draft().withNamespace(otherNamespace).build();
     }
 
     /** Sets the port to listen on; 0 stands for any free port. The default is {@link #PORT}. */
     public ConversionServer port(int other) {
-        return with(draft -> draft.port = other);
+        return draft().withPort(other).build();
     }
 
     /** Takes the certificates from a Secret that another program writes and renews, such as cert-manager. */
     public ConversionServer certificatesFrom(String otherSecret) {
-        return with(draft -> {
-            draft.secret = otherSecret;
-            draft.certificatesFromElsewhere = true;
-        });
+        return draft().withSecret(otherSecret)
+                .withCertificatesFromElsewhere(true)
+                .build();
     }
 
     /** Sets how long new certificates are valid. */
     public ConversionServer validity(Duration authority, Duration serving) {
-        return with(draft -> {
-            draft.authorityValidity = authority;
-            draft.servingValidity = serving;
-        });
+        return draft().withAuthorityValidity(authority)
+                .withServingValidity(serving)
+                .build();
     }
 
     /**

@@ -7,7 +7,6 @@ import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,33 +29,12 @@ public final class Crd {
     static final String RELEASE = "operatorlib.io/release";
 
     private final CrdVersion hub;
-    private final Settings settings;
+    private final ImmutableCrdSettings settings;
 
     /** The manifest, once it has been derived from the types: that takes some milliseconds. */
     private volatile @Nullable JsonObject tree;
 
-    /** The configured values. They do not change once they belong to a CRD. */
-    private static final class Settings {
-        private List<CrdVersion> spokes = List.of();
-        private List<String> shortNames = List.of();
-        private List<String> categories = List.of();
-        private Optional<ConversionWebhook> conversion = Optional.empty();
-        private Optional<Release> release = Optional.empty();
-        private boolean adopting;
-
-        private Settings copy() {
-            var copy = new Settings();
-            copy.spokes = spokes;
-            copy.shortNames = shortNames;
-            copy.categories = categories;
-            copy.conversion = conversion;
-            copy.release = release;
-            copy.adopting = adopting;
-            return copy;
-        }
-    }
-
-    private Crd(CrdVersion hub, Settings settings) {
+    private Crd(CrdVersion hub, ImmutableCrdSettings settings) {
         this.hub = hub;
         this.settings = settings;
     }
@@ -78,16 +56,14 @@ public final class Crd {
             throw new IllegalArgumentException("the group of a custom resource must contain a dot: " + kind);
         }
         version.tree(true); // reports a type without a schema at the line that declares the CRD
-        return new Crd(version, new Settings());
+        return new Crd(version, ImmutableCrdSettings.of());
     }
 
     private Crd with(CrdVersion otherHub) {
         return new Crd(otherHub, settings);
     }
 
-    private Crd with(Consumer<Settings> change) {
-        Settings changed = settings.copy();
-        change.accept(changed);
+    private Crd with(ImmutableCrdSettings changed) {
         return new Crd(hub, changed);
     }
 
@@ -107,14 +83,14 @@ public final class Crd {
             throw new IllegalArgumentException(kind + " was added twice");
         }
         version.tree(false);
-        return with(it -> it.spokes = CrdVersion.plus(it.spokes, version));
+        return with(settings.withSpokes(CrdVersion.plus(settings.spokes(), version)));
     }
 
     /** Stops serving those spokes whose version the predicate does not accept. They stay in the CRD. */
     public Crd serving(Predicate<String> which) {
-        return with(it -> it.spokes = it.spokes.stream()
+        return with(settings.withSpokes(settings.spokes().stream()
                 .map(spoke -> which.test(spoke.kind().version()) ? spoke : spoke.unserved())
-                .toList());
+                .toList()));
     }
 
     /** Tells whether the API server is to serve this version. */
@@ -124,7 +100,7 @@ public final class Crd {
 
     /** Sets the webhook that converts between the versions. Without one, versions differ in {@code apiVersion} only. */
     public Crd convertedBy(ConversionWebhook webhook) {
-        return with(it -> it.conversion = Optional.of(webhook));
+        return with(settings.withConversion(webhook));
     }
 
     /**
@@ -132,7 +108,7 @@ public final class Crd {
      * of a newer release as it is.
      */
     public Crd release(String text) {
-        return with(it -> it.release = Optional.of(Release.of(text)));
+        return with(settings.withRelease(Release.of(text)));
     }
 
     /**
@@ -140,7 +116,7 @@ public final class Crd {
      * object is left that this CRD would refuse. Without this setting such a CRD is left as it is.
      */
     public Crd adoptExisting() {
-        return with(it -> it.adopting = true);
+        return with(settings.withAdopting(true));
     }
 
     /**
@@ -155,12 +131,12 @@ public final class Crd {
 
     /** Sets further names that kubectl accepts, for example {@code po} for pods. */
     public Crd shortNames(String... shortNames) {
-        return with(it -> it.shortNames = List.of(shortNames));
+        return with(settings.withShortNames(List.of(shortNames)));
     }
 
     /** Sets the categories that kubectl lists the kind in, for example {@code all}. */
     public Crd categories(String... categories) {
-        return with(it -> it.categories = List.of(categories));
+        return with(settings.withCategories(List.of(categories)));
     }
 
     /** Adds a column to {@code kubectl get}; see {@link CrdVersion#printerColumn}. */
@@ -244,7 +220,7 @@ public final class Crd {
 
     /** All versions, the stored one first. */
     public List<CrdVersion> versions() {
-        return Stream.concat(Stream.of(hub), settings.spokes.stream()).toList();
+        return Stream.concat(Stream.of(hub), settings.spokes().stream()).toList();
     }
 
     /** The name of the CRD: {@code plural.group}. */
@@ -253,11 +229,11 @@ public final class Crd {
     }
 
     boolean adopts() {
-        return settings.adopting;
+        return settings.adopting();
     }
 
     Optional<Release> release() {
-        return settings.release;
+        return settings.release();
     }
 
     /** The manifest in YAML: identical, byte for byte, for the same types. */
@@ -282,7 +258,7 @@ public final class Crd {
     private JsonObject derived() {
         var metadata = new JsonObject();
         metadata.addProperty("name", name());
-        settings.release.ifPresent(of -> {
+        settings.release().ifPresent(of -> {
             var annotations = new JsonObject();
             annotations.addProperty(RELEASE, of.text());
             metadata.add("annotations", annotations);
@@ -298,13 +274,13 @@ public final class Crd {
     private JsonObject spec() {
         var versions = new JsonArray();
         versions.add(hub.tree(true));
-        settings.spokes.forEach(spoke -> versions.add(spoke.tree(false)));
+        settings.spokes().forEach(spoke -> versions.add(spoke.tree(false)));
         var spec = new JsonObject();
         spec.addProperty("group", kind().group());
         spec.add("names", names());
         spec.addProperty("scope", kind().namespaced() ? "Namespaced" : "Cluster");
         spec.add("versions", versions);
-        settings.conversion.ifPresent(webhook -> spec.add("conversion", webhook.tree()));
+        settings.conversion().ifPresent(webhook -> spec.add("conversion", webhook.tree()));
         return spec;
     }
 
@@ -315,11 +291,11 @@ public final class Crd {
         json.addProperty("listKind", kind + "List");
         json.addProperty("plural", kind().plural());
         json.addProperty("singular", kind.toLowerCase(Locale.ROOT));
-        if (!settings.shortNames.isEmpty()) {
-            json.add("shortNames", Json.array(settings.shortNames));
+        if (!settings.shortNames().isEmpty()) {
+            json.add("shortNames", Json.array(settings.shortNames()));
         }
-        if (!settings.categories.isEmpty()) {
-            json.add("categories", Json.array(settings.categories));
+        if (!settings.categories().isEmpty()) {
+            json.add("categories", Json.array(settings.categories()));
         }
         return json;
     }

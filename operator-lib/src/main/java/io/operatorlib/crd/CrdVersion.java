@@ -4,13 +4,13 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.CrdVersionSettings.Column;
+import io.operatorlib.crd.CrdVersionSettings.Scale;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.SchemaRule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * One version of a custom resource: an immutable value, made from a {@link Kind}. It is served and not deprecated by
@@ -22,57 +22,19 @@ import java.util.function.Consumer;
  */
 public final class CrdVersion {
     private final Kind<?, ?> kind;
-    private final Settings settings;
+    private final ImmutableCrdVersionSettings settings;
 
-    /** The configured values. They do not change once they belong to a version. */
-    private static final class Settings {
-        private String description = "";
-        private List<SchemaRule> rules = List.of();
-        private List<Column> columns = List.of();
-        private List<String> selectable = List.of();
-        private Optional<Scale> scale = Optional.empty();
-        private boolean preserving;
-        private boolean strict;
-        private boolean served = true;
-        private boolean deprecated;
-        /** The deprecation warning; empty for the default text of Kubernetes. */
-        private String warning = "";
-
-        private Settings copy() {
-            var copy = new Settings();
-            copy.description = description;
-            copy.rules = rules;
-            copy.columns = columns;
-            copy.selectable = selectable;
-            copy.scale = scale;
-            copy.preserving = preserving;
-            copy.strict = strict;
-            copy.served = served;
-            copy.deprecated = deprecated;
-            copy.warning = warning;
-            return copy;
-        }
-    }
-
-    private record Column(String name, String jsonPath, String type) {
-        private static final Column AGE = new Column("Age", ".metadata.creationTimestamp", "date");
-    }
-
-    private record Scale(String specPath, String statusPath, String selectorPath) {}
-
-    private CrdVersion(Kind<?, ?> kind, Settings settings) {
+    private CrdVersion(Kind<?, ?> kind, ImmutableCrdVersionSettings settings) {
         this.kind = kind;
         this.settings = settings;
     }
 
     /** The version of a kind, with the schema of its types. */
     public static CrdVersion of(Kind<?, ?> kind) {
-        return new CrdVersion(kind, new Settings());
+        return new CrdVersion(kind, ImmutableCrdVersionSettings.of());
     }
 
-    private CrdVersion with(Consumer<Settings> change) {
-        Settings changed = settings.copy();
-        change.accept(changed);
+    private CrdVersion with(ImmutableCrdVersionSettings changed) {
         return new CrdVersion(kind, changed);
     }
 
@@ -83,7 +45,7 @@ public final class CrdVersion {
      * @param type {@code integer}, {@code number}, {@code string}, {@code boolean} or {@code date}
      */
     public CrdVersion printerColumn(String name, String jsonPath, String type) {
-        return with(it -> it.columns = plus(it.columns, new Column(name, jsonPath, type)));
+        return with(settings.withColumns(plus(settings.columns(), new Column(name, jsonPath, type))));
     }
 
     /**
@@ -102,17 +64,17 @@ public final class CrdVersion {
      * @param selectorPath the status field with the label selector, as a string; empty for none
      */
     public CrdVersion scale(String specPath, String statusPath, String selectorPath) {
-        return with(it -> it.scale = Optional.of(new Scale(specPath, statusPath, selectorPath)));
+        return with(settings.withScale(new Scale(specPath, statusPath, selectorPath)));
     }
 
     /** Adds a validation rule over the whole object; see {@link Rule}. */
     public CrdVersion rule(String expression, String message) {
-        return with(it -> it.rules = plus(it.rules, SchemaRule.of(expression, message)));
+        return with(settings.withRules(plus(settings.rules(), SchemaRule.of(expression, message))));
     }
 
     /** Sets the description of the kind, which {@code kubectl explain} shows. */
     public CrdVersion description(String text) {
-        return with(it -> it.description = text);
+        return with(settings.withDescription(text));
     }
 
     /**
@@ -122,7 +84,7 @@ public final class CrdVersion {
      * @param jsonPaths for example {@code .spec.mode}
      */
     public CrdVersion selectableFields(String... jsonPaths) {
-        return with(it -> it.selectable = List.of(jsonPaths));
+        return with(settings.withSelectable(List.of(jsonPaths)));
     }
 
     /**
@@ -137,12 +99,12 @@ public final class CrdVersion {
 
     /** Keeps fields of the spec and the status that the types do not name, for the clients of an old version. */
     public CrdVersion preservingUnknown() {
-        return with(it -> it.preserving = true);
+        return with(settings.withPreserving(true));
     }
 
     /** Requires a spec, as the hub does. For a version that will become the hub, or was it. */
     public CrdVersion strict() {
-        return with(it -> it.strict = true);
+        return with(settings.withStrict(true));
     }
 
     /**
@@ -151,19 +113,16 @@ public final class CrdVersion {
      * @param warning what to use instead; empty for the default text of Kubernetes
      */
     public CrdVersion deprecated(String warning) {
-        return with(it -> {
-            it.deprecated = true;
-            it.warning = warning;
-        });
+        return with(settings.withDeprecated(true).withWarning(warning));
     }
 
     /** Stops serving the version. It stays in the CRD for objects that are still stored in it. */
     public CrdVersion unserved() {
-        return with(it -> it.served = false);
+        return with(settings.withServed(false));
     }
 
     boolean isServed() {
-        return settings.served;
+        return settings.served();
     }
 
     /** The kind at this version. */
@@ -184,24 +143,24 @@ public final class CrdVersion {
         var schema = new JsonObject();
         schema.add(
                 "openAPIV3Schema",
-                new KindSchema(kind, hub, hub || settings.strict, settings.preserving)
-                        .tree(settings.description, settings.rules));
+                new KindSchema(kind, hub, hub || settings.strict(), settings.preserving())
+                        .tree(settings.description(), settings.rules()));
         var json = new JsonObject();
         json.addProperty("name", kind.version());
-        json.addProperty("served", settings.served);
+        json.addProperty("served", settings.served());
         json.addProperty("storage", hub);
-        if (settings.deprecated) {
+        if (settings.deprecated()) {
             json.addProperty("deprecated", true);
-            if (!settings.warning.isEmpty()) {
-                json.addProperty("deprecationWarning", settings.warning);
+            if (!settings.warning().isEmpty()) {
+                json.addProperty("deprecationWarning", settings.warning());
             }
         }
         json.add("schema", schema);
         json.add("subresources", subresources());
-        if (!settings.selectable.isEmpty()) {
+        if (!settings.selectable().isEmpty()) {
             json.add("selectableFields", selectableFieldsTree());
         }
-        if (!settings.columns.isEmpty()) {
+        if (!settings.columns().isEmpty()) {
             json.add("additionalPrinterColumns", columns());
         }
         return json;
@@ -210,7 +169,7 @@ public final class CrdVersion {
     private JsonObject subresources() {
         var json = new JsonObject();
         json.add("status", new JsonObject());
-        settings.scale.ifPresent(paths -> {
+        settings.scale().ifPresent(paths -> {
             var tree = new JsonObject();
             tree.addProperty("specReplicasPath", paths.specPath());
             tree.addProperty("statusReplicasPath", paths.statusPath());
@@ -224,7 +183,7 @@ public final class CrdVersion {
 
     private JsonArray selectableFieldsTree() {
         var array = new JsonArray();
-        for (String path : settings.selectable) {
+        for (String path : settings.selectable()) {
             array.add(Json.with(new JsonObject(), "jsonPath", new JsonPrimitive(path)));
         }
         return array;
@@ -232,7 +191,7 @@ public final class CrdVersion {
 
     private JsonArray columns() {
         var array = new JsonArray();
-        for (Column column : plus(settings.columns, Column.AGE)) {
+        for (Column column : plus(settings.columns(), Column.AGE)) {
             var json = new JsonObject();
             json.addProperty("name", column.name());
             json.addProperty("jsonPath", column.jsonPath());

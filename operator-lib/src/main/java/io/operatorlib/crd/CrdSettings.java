@@ -1,0 +1,24 @@
+package io.operatorlib.crd;
+
+import java.util.List;
+import java.util.Optional;
+import org.immutables.value.Value;
+
+/** The configured values of a {@link Crd}. */
+@Value.Immutable(builder = false, singleton = true)
+abstract class CrdSettings {
+    abstract List<CrdVersion> spokes();
+
+    abstract List<String> shortNames();
+
+    abstract List<String> categories();
+
+    abstract Optional<ConversionWebhook> conversion();
+
+    abstract Optional<Release> release();
+
+    @Value.Default
+    boolean adopting() {
+        return false;
+    }
+}

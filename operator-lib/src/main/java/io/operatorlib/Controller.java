@@ -52,7 +52,7 @@ public record Controller<S, T>(
     /** Long enough for a slow answer, short enough that a dead peer is told from a slow one within a few seconds. */
     public static final Duration OBSERVATION_DEADLINE = Duration.ofSeconds(5);
 
-    /** Long enough for a plan of many steps at a slow API server, short enough that somebody still looks on. */
+    /** Long enough for a plan of many steps at a slow API server, short enough that a user is still waiting for it. */
     public static final Duration DEADLINE = Duration.ofMinutes(2);
 
     /** An external action is one request or a few. One that takes longer will probably get no reply. */
@@ -128,7 +128,17 @@ public record Controller<S, T>(
 
     /** A controller of this kind, to which you add what it watches and its reconciler. */
     public static <S, T> Controller<S, T> of(Kind<S, T> kind) {
-        return new Controller<>(kind, List.of(), List.of(), List.of(), List.of(), List.of(), none -> List.of(), WORKERS, DEADLINE, null);
+        return new Controller<>(
+                kind,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                none -> List.of(),
+                WORKERS,
+                DEADLINE,
+                null);
     }
 
     /** Lets the reconciler see the objects of a type that the resource owns, and reconciles when one of them changes. */

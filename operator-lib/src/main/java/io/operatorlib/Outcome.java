@@ -17,7 +17,7 @@ public sealed interface Outcome {
      *
      * @param step the step, as it prints
      * @param reason one word in CamelCase: the API's reason ({@code Forbidden}, {@code Invalid}, {@code Conflict}, …),
-     *     or the act's
+     *     or the action's
      * @param message for people
      * @param since when this step first failed with this reason, with no success since
      * @param times how often in a row

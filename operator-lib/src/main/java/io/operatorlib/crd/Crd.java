@@ -112,7 +112,7 @@ public final class Crd {
     }
 
     /**
-     * Replaces an existing CRD of the same name that has no schema and was made by somebody else, as soon as no stored
+     * Replaces an existing CRD of the same name that has no schema and was made by another program, as soon as no stored
      * object is left that this CRD would refuse. Without this setting such a CRD is left as it is.
      */
     public Crd adoptExisting() {

@@ -316,11 +316,11 @@ public final class Informer {
 
     /** Objects of a kind that is not served do not exist. */
     private InformerState withoutKind(long began) throws InterruptedException {
-        boolean news = !retries.health().absent();
+        boolean disappeared = !retries.health().absent();
         store.replace(new TreeMap<>(), "", began);
         retries.absent();
         markSynced();
-        if (news) {
+        if (disappeared) {
             servedChanged.ifPresent(Runnable::run);
         }
         retries.pauseWhileAbsent();
@@ -372,7 +372,7 @@ public final class Informer {
                 return withoutKind(opened);
             }
             retries.failed("watch", e);
-            return useless(e) ? new InformerState.Listing() : new InformerState.Watching(stream.version(), true);
+            return requiresRelist(e) ? new InformerState.Listing() : new InformerState.Watching(stream.version(), true);
         } catch (KubeApi.NoReplyException e) {
             retries.failed("watch", e);
             return new InformerState.Watching(stream.version(), true);
@@ -383,7 +383,7 @@ public final class Informer {
     }
 
     private void follow(ApiWatch watch, WatchStream stream) throws InterruptedException {
-        retries.well();
+        retries.succeeded();
         while (!stopped && stream.takes(watch.next(LONGEST_SILENCE))) {
             retries.reset();
         }
@@ -397,11 +397,11 @@ public final class Informer {
         if (relist) {
             return new InformerState.Listing();
         }
-        boolean proper = lived.compareTo(SHORT_STREAM) >= 0;
-        if (proper) {
+        boolean lasted = lived.compareTo(SHORT_STREAM) >= 0;
+        if (lasted) {
             retries.reset();
         }
-        boolean useful = proper || stream.brought() > 0;
+        boolean useful = lasted || stream.brought() > 0;
         if (useful) {
             emptyStreams = 0;
         }
@@ -412,7 +412,7 @@ public final class Informer {
         }
         if (stream.end() == WatchStream.End.FAILED) {
             retries.failed("watch", stream.problem());
-        } else if (!proper) {
+        } else if (!lasted) {
             retries.pause();
         }
         // A server that is shut down for a restore may close its streams gracefully, but too early. If the connection
@@ -423,12 +423,12 @@ public final class Informer {
     }
 
     /** Tells whether a refusal means that no watch can start at this version. */
-    private boolean useless(ApiException e) {
+    private boolean requiresRelist(ApiException e) {
         if (WatchStream.forgotten(e.code(), e.causedBy(WatchStream.TOO_LARGE))) {
             return true;
         }
-        boolean passing = e.code() == 401 || e.code() == 403 || e.code() == 429 || e.code() == 503;
-        return !passing && countEmptyStream();
+        boolean temporary = e.code() == 401 || e.code() == 403 || e.code() == 429 || e.code() == 503;
+        return !temporary && countEmptyStream();
     }
 
     /** Counts one more, and tells whether that reaches {@link #MAX_EMPTY_STREAMS}. The count then begins again. */

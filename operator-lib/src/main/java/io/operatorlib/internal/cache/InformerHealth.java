@@ -11,7 +11,7 @@ package io.operatorlib.internal.cache;
  * @param since the scheduler's {@code nanoTime} when it was last healthy, or was created
  */
 public record InformerHealth(String what, boolean synced, int failures, String problem, boolean absent, long since) {
-    public boolean well() {
+    public boolean healthy() {
         return synced && failures == 0;
     }
 }

@@ -48,12 +48,12 @@ final class Retries {
     /** All objects have been listed. */
     void synced() {
         synced = true;
-        well();
+        succeeded();
     }
 
     /** The server has accepted a request. */
-    void well() {
-        if (!health.well() || health.absent()) {
+    void succeeded() {
+        if (!health.healthy() || health.absent()) {
             health = new InformerHealth(query.kind().toString(), synced, 0, "", false, scheduler.nanoTime());
         }
     }

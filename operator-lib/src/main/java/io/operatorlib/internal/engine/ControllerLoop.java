@@ -105,7 +105,7 @@ final class ControllerLoop<S, T> {
     /** Begins to reconcile. Called once, after all caches have synced. */
     void start() {
         events.begin();
-        state.facts.start(context.threads, "facts-" + name).ifPresent(tasks::add);
+        state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
         tasks.add(context.threads.fork("supervisor-" + name, supervisor::run));
         workers.start(controller.workers());
     }
@@ -115,10 +115,10 @@ final class ControllerLoop<S, T> {
      */
     void once() throws InterruptedException {
         var keys = state.observer.selected().stream().map(StoredObject::key).toList();
-        keys.forEach(state.facts::track);
-        state.facts.start(context.threads, "facts-" + name).ifPresent(tasks::add);
+        keys.forEach(state.poller::track);
+        state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
         for (ResourceKey key : keys) {
-            while (state.facts.asking(key) && state.observer.selected(key).isPresent()) {
+            while (state.poller.pending(key) && state.observer.selected(key).isPresent()) {
                 scheduler.sleep(ASK);
             }
             ReconcileResult result = run(begin(key, Tracing.Trace.NONE));
@@ -139,7 +139,7 @@ final class ControllerLoop<S, T> {
         if (state.observer.selected(key).isPresent()) {
             reasons.note(key, "an external event has arrived");
             scheduler.externalStateChanged("an event for " + key);
-            if (!state.facts.refresh(key)) {
+            if (!state.poller.refresh(key)) {
                 state.repeatedWrites.changed(key);
                 queue.add(key);
             }
@@ -151,7 +151,7 @@ final class ControllerLoop<S, T> {
         supervisor.stop();
         workers.stop();
         queue.shutDown();
-        state.facts.stop();
+        state.poller.stop();
     }
 
     /** Takes the permission to write from all attempts that are still running, and removes the gauges. */
@@ -175,7 +175,7 @@ final class ControllerLoop<S, T> {
     }
 
     boolean healthy() {
-        return workers.healthy() && watchdog.lost() == 0 && !state.facts.stuck();
+        return workers.healthy() && watchdog.lost() == 0 && !state.poller.stuck();
     }
 
     /** The explanation of a resource for people; empty if this controller does not reconcile its kind. */
@@ -184,7 +184,7 @@ final class ControllerLoop<S, T> {
             return Optional.empty();
         }
         var now = new Explanations.Now(
-                queue.place(key), state.outcomes.of(key), state.facts.shown(key), state.pendingWrites.none(key));
+                queue.place(key), state.outcomes.of(key), state.poller.shown(key), state.pendingWrites.none(key));
         return explanations.explain(controller.kind().kind(), key, now);
     }
 
@@ -199,7 +199,7 @@ final class ControllerLoop<S, T> {
         if (watchdog.lost() > 0) {
             problems.add(watchdog.lost() + " resources of " + name + " were not queued, and are queued again");
         }
-        if (state.facts.stuck()) {
+        if (state.poller.stuck()) {
             problems.add("too many polls of external state for " + name + " hang");
         }
         return problems;

@@ -3,7 +3,7 @@ package io.operatorlib.internal.engine;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
-import io.operatorlib.internal.engine.external.FactLoop;
+import io.operatorlib.internal.engine.external.ExternalStatePoller;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.write.PendingWrites;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /** What one controller remembers about its resources between two reconciles. */
 final class ControllerState<S, T> {
     final Observer<S, T> observer;
-    final FactLoop<S, T> facts;
+    final ExternalStatePoller<S, T> poller;
     final LastOutcomes outcomes = new LastOutcomes();
     final PendingWrites pendingWrites;
     final RepeatedWrites repeatedWrites = new RepeatedWrites();
@@ -22,18 +22,23 @@ final class ControllerState<S, T> {
     /**
      * The state of a controller that has not reconciled anything yet.
      *
-     * @param factChanged receives resources whose external state has changed
+     * @param externalStateChanged receives resources whose external state has changed
      * @param sameAfterAction receives resources whose external state is the same as before an action
      */
     ControllerState(
             Controller<S, T> controller,
             EngineContext context,
-            Consumer<ResourceKey> factChanged,
+            Consumer<ResourceKey> externalStateChanged,
             Consumer<ResourceKey> sameAfterAction) {
         this.observer = new Observer<>(
                 controller, context.codec, context.caches, context.namespaces, context.client, context.scheduler);
-        this.facts = new FactLoop<>(
-                controller, context.scheduler, observer, outcomes, causing(factChanged), causing(sameAfterAction));
+        this.poller = new ExternalStatePoller<>(
+                controller,
+                context.scheduler,
+                observer,
+                outcomes,
+                causing(externalStateChanged),
+                causing(sameAfterAction));
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);
     }

@@ -56,12 +56,13 @@ public final class ElectedEngine implements RunningOperator {
     private volatile boolean stopping;
 
     /** @param engines creates engines that have not been started */
-    public ElectedEngine(LeaderElection election, Supplier<Engine> engines, OperatorEnvironment ports) {
+    public ElectedEngine(LeaderElection election, Supplier<Engine> engines, OperatorEnvironment environment) {
         this.engines = engines;
-        this.scheduler = ports.scheduler();
+        this.scheduler = environment.scheduler();
         this.engine = engines.get().start();
         this.electorThreads = new ThreadDeaths(scheduler);
-        var watched = OperatorEnvironment.of(ports.kubeApi(), electorThreads).meterRegistry(ports.meterRegistry());
+        var watched = OperatorEnvironment.of(environment.kubeApi(), electorThreads)
+                .meterRegistry(environment.meterRegistry());
         this.elector = Elector.start(election, watched, this::work, () -> engine.ready() && engine.healthy());
     }
 

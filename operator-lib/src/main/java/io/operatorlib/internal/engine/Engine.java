@@ -87,8 +87,8 @@ public final class Engine implements RunningOperator {
             List<Controller<?, ?>> controllers,
             EngineSettings settings,
             CrdRegistration registration,
-            OperatorEnvironment ports) {
-        this.context = new EngineContext(name, settings, controllers, ports);
+            OperatorEnvironment environment) {
+        this.context = new EngineContext(name, settings, controllers, environment);
         this.scheduler = context.scheduler;
         this.caches = context.caches;
         this.elected = scheduler.gate();
@@ -287,6 +287,7 @@ public final class Engine implements RunningOperator {
     }
 
     private boolean current(InformerHealth health) {
-        return health.well() || (health.synced() && scheduler.nanoTime() - health.since() < LONGEST_TROUBLE.toNanos());
+        return health.healthy()
+                || (health.synced() && scheduler.nanoTime() - health.since() < LONGEST_TROUBLE.toNanos());
     }
 }

@@ -46,12 +46,15 @@ final class EngineContext {
     final FollowedCrds crds;
 
     EngineContext(
-            String operator, EngineSettings settings, List<Controller<?, ?>> controllers, OperatorEnvironment ports) {
-        this.scheduler = ports.scheduler();
+            String operator,
+            EngineSettings settings,
+            List<Controller<?, ?>> controllers,
+            OperatorEnvironment environment) {
+        this.scheduler = environment.scheduler();
         this.threads = new ThreadDeaths(scheduler);
-        this.meters = ports.meterRegistry();
-        this.tracing = ports.tracing();
-        this.unfenced = new MeteredKubeApi(ports.kubeApi(), meters);
+        this.meters = environment.meterRegistry();
+        this.tracing = environment.tracing();
+        this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced);
         var primary = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))

@@ -49,7 +49,7 @@ final class EventMapper<S, T> {
     void begin() {
         begun = true;
         for (StoredObject object : state.observer.selected()) {
-            state.facts.track(object.key());
+            state.poller.track(object.key());
             reasons.note(object.key(), "it existed when the operator started");
             queue.add(object.key(), Priority.LOW);
         }
@@ -142,7 +142,7 @@ final class EventMapper<S, T> {
                     keyOfUid.remove(before.uid());
                 }
             }
-            state.facts.forget(change.key());
+            state.poller.forget(change.key());
             add(change.key(), kind, change, "it was deleted");
             return;
         }
@@ -151,7 +151,7 @@ final class EventMapper<S, T> {
                 keyOfUid.put(after.uid(), after.key());
             }
             if (begun) {
-                state.facts.track(after.key());
+                state.poller.track(after.key());
             }
         }
         if (before != null && begun && after.sameButForStatus(before)) {

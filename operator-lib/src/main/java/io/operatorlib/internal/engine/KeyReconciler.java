@@ -63,7 +63,7 @@ final class KeyReconciler<S, T> {
                 context.managers,
                 context.applier(controller));
         var runner = new StepRunner<>(controller, context.codec, context.caches, writer);
-        this.executor = new PlanExecutor<>(controller, runner, writer, state.facts, scheduler);
+        this.executor = new PlanExecutor<>(controller, runner, writer, state.poller, scheduler);
         this.status = new StatusWriter<>(controller.kind(), context.codec, writer, scheduler);
     }
 
@@ -93,7 +93,7 @@ final class KeyReconciler<S, T> {
         attempt.begin("Observe");
         Optional<Snapshot<S, T>> snapshot;
         try {
-            snapshot = state.observer.observe(key, state.outcomes.of(key), state.facts::shown);
+            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown);
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
         }
@@ -101,7 +101,7 @@ final class KeyReconciler<S, T> {
             forget(key);
             return ReconcileResult.of(new End.Gone());
         }
-        state.facts.pace(snapshot.get().seen());
+        state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());
         return reconcile(attempt, snapshot.get());
     }
@@ -233,7 +233,7 @@ final class KeyReconciler<S, T> {
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);
         context.events.forget(state.observer.primary(), key);
-        state.facts.forget(key);
+        state.poller.forget(key);
         state.gauges.forget(key);
     }
 }

@@ -151,14 +151,14 @@ public final class HealthServer implements AutoCloseable {
         };
     }
 
-    private static void probe(HttpExchange exchange, BooleanSupplier question, RunningOperator operator)
+    private static void probe(HttpExchange exchange, BooleanSupplier check, RunningOperator operator)
             throws IOException {
-        boolean well = question.getAsBoolean();
+        boolean ok = check.getAsBoolean();
         var lines = new ArrayList<String>();
-        lines.add(well ? "ok" : "not ok");
+        lines.add(ok ? "ok" : "not ok");
         operator.election().ifPresent(status -> lines.add(status.toString()));
         lines.addAll(operator.problems());
-        reply(exchange, well ? 200 : 503, TEXT, String.join("\n", lines) + "\n");
+        reply(exchange, ok ? 200 : 503, TEXT, String.join("\n", lines) + "\n");
     }
 
     /**

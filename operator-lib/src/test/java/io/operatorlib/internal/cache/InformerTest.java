@@ -172,9 +172,9 @@ class InformerTest {
         cluster.then(() -> seen.add(made[0].health()));
         made[0].run();
 
-        assertThat(seen.get(0).well()).isFalse();
+        assertThat(seen.get(0).healthy()).isFalse();
         assertThat(seen.get(0).problem()).contains("403", "Forbidden");
-        assertThat(seen.get(1).well()).isTrue();
+        assertThat(seen.get(1).healthy()).isTrue();
         assertThat(seen.get(1).problem()).isEmpty();
     }
 

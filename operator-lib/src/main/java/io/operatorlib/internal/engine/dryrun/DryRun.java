@@ -27,8 +27,9 @@ public final class DryRun {
     private final List<String> actions = new ArrayList<>();
     private final Engine engine;
 
-    public DryRun(String name, List<Controller<?, ?>> controllers, EngineSettings settings, OperatorEnvironment ports) {
-        this.api = new DryRunKubeApi(ports.kubeApi());
+    public DryRun(
+            String name, List<Controller<?, ?>> controllers, EngineSettings settings, OperatorEnvironment environment) {
+        this.api = new DryRunKubeApi(environment.kubeApi());
         List<Controller<?, ?>> recording = new ArrayList<>();
         for (Controller<?, ?> controller : controllers) {
             // an imperative reconciler has no plan that could be shown
@@ -41,7 +42,7 @@ public final class DryRun {
                 recording,
                 settings,
                 new CrdRegistration(List.of(), name, CrdPolicy.CHECK, crd -> crd),
-                OperatorEnvironment.of(api, ports.scheduler()).meterRegistry(ports.meterRegistry()));
+                OperatorEnvironment.of(api, environment.scheduler()).meterRegistry(environment.meterRegistry()));
     }
 
     private <S, T> Controller<S, T> recording(Controller<S, T> controller) {

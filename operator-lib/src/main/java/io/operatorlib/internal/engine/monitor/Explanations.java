@@ -57,7 +57,10 @@ public final class Explanations {
 
     /** The current state of a resource. */
     public record Now(
-            WorkQueue.Place place, Outcome outcome, Map<String, ExternalState<?>> facts, boolean ownWritesSeen) {}
+            WorkQueue.Place place,
+            Outcome outcome,
+            Map<String, ExternalState<?>> externalState,
+            boolean ownWritesSeen) {}
 
     public synchronized void reconciled(ResourceKey key, Reconciled reconcile) {
         End end = reconcile.result().end();
@@ -91,7 +94,7 @@ public final class Explanations {
         line(text, "last reconciled", last.ended() + ", in " + last.took().toMillis() + " ms");
         line(text, "because", list(last.reasons()));
         line(text, "observed", last.seen());
-        now.facts().forEach((name, fact) -> line(text, "external state", name + " " + fact(fact)));
+        now.externalState().forEach((name, state) -> line(text, "external state", name + " " + describe(state)));
         line(text, "planned", list(last.planned()));
         line(text, "written", list(last.effects()));
         written.filter(before -> last.effects().isEmpty())
@@ -114,8 +117,8 @@ public final class Explanations {
                 + (meta.deleting() ? ", being deleted" : "");
     }
 
-    private static String fact(ExternalState<?> fact) {
-        return fact instanceof ExternalState.Unknown<?> unknown ? "unknown: " + unknown.reason() : "known";
+    private static String describe(ExternalState<?> state) {
+        return state instanceof ExternalState.Unknown<?> unknown ? "unknown: " + unknown.reason() : "known";
     }
 
     private static String outcome(End end, Outcome outcome) {

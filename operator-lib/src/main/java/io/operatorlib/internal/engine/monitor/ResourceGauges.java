@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ResourceGauges<S, T> {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceGauges.class);
 
-    /** More than anybody looks at. A thousand resources make 32,000 series, which one Prometheus server can scrape. */
+    /** More than a dashboard shows. A thousand resources make 32,000 series, which one Prometheus server can scrape. */
     private static final int MOST = 32;
 
     private final Function<Resource<S, T>, List<Measure>> measures;

@@ -55,7 +55,7 @@ public final class Observer<S, T> {
 
     /** Gives the external state of a resource, by its type. */
     @FunctionalInterface
-    public interface Facts {
+    public interface ExternalStates {
         ExternalState<?> of(ResourceKey key, Class<?> type);
     }
 
@@ -66,16 +66,16 @@ public final class Observer<S, T> {
      * @throws UndecodableException if the resource, or an object that belongs to its observation, cannot be decoded: a
      *     child that cannot be decoded is not an absent child
      */
-    public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, Facts facts) {
+    public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, ExternalStates states) {
         return selected(key).map(stored -> {
             JsonObject object = stored.json();
-            return new Snapshot<>(object, observed(stored, () -> object, lastOutcome, facts));
+            return new Snapshot<>(object, observed(stored, () -> object, lastOutcome, states));
         });
     }
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
-    public Optional<Observed<S, T>> read(ResourceKey key, Outcome lastOutcome, Facts facts) {
-        return selected(key).map(stored -> observed(stored, stored::json, lastOutcome, facts));
+    public Optional<Observed<S, T>> read(ResourceKey key, Outcome lastOutcome, ExternalStates states) {
+        return selected(key).map(stored -> observed(stored, stored::json, lastOutcome, states));
     }
 
     /** The resource, if it exists and its namespace is selected. */
@@ -109,7 +109,7 @@ public final class Observer<S, T> {
     }
 
     private Observed<S, T> observed(
-            StoredObject stored, Supplier<JsonObject> object, Outcome lastOutcome, Facts facts) {
+            StoredObject stored, Supplier<JsonObject> object, Outcome lastOutcome, ExternalStates states) {
         Kind<S, T> kind = controller.kind();
         Resource<S, T> resource = reader.resource(kind, stored, object);
         var builder = Observed.of(kind, resource)
@@ -120,7 +120,8 @@ public final class Observer<S, T> {
         watched.forEach(objects -> addWatched(builder, objects, resource));
         controller
                 .observations()
-                .forEach(observed -> addFact(builder, observed.type(), facts.of(stored.key(), observed.type())));
+                .forEach(observed ->
+                        addExternalState(builder, observed.type(), states.of(stored.key(), observed.type())));
         return builder.build();
     }
 
@@ -193,8 +194,9 @@ public final class Observer<S, T> {
     }
 
     @SuppressWarnings("unchecked") // the controller's methods keep the class and the source of one type
-    private static <S, T, F> void addFact(Observed.Builder<S, T> builder, Class<F> type, ExternalState<?> fact) {
-        builder.externalState(type, (ExternalState<F>) fact);
+    private static <S, T, E> void addExternalState(
+            Observed.Builder<S, T> builder, Class<E> type, ExternalState<?> state) {
+        builder.externalState(type, (ExternalState<E>) state);
     }
 
     /** What the cache keeps of each selected object. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> The manager of an only controller has the name of the operator, and several ones have names such as
  * {@code site-operator/sites.example.com}. All other names of this form are former: from an earlier release, or from a
  * controller that was removed. A controller first applies its fields under its own name. Then the former manager applies
- * nothing, by which the API server removes the fields that nobody else owns.
+ * nothing, by which the API server removes the fields that no other manager owns.
  *
  * <p><b>Guarantees.</b> No field is lost meanwhile: if a former manager owns fields that no controller has applied yet, it
  * keeps them for {@link #GRACE}, because another controller may be about to apply them.

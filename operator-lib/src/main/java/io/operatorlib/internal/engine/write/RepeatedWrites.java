@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * them are about its own writes, and each reconcile only repeats writes of the reconciles before it, the next one waits
  * for {@link #DELAY}.
  *
- * <p><b>Guarantees.</b> A change by anybody else, changed external state and the time that a plan has asked for start a
+ * <p><b>Guarantees.</b> A change by another client, changed external state and the time that a plan has asked for start a
  * reconcile at once. So does a write of an object that was not written before: that is progress. The first repetition
  * is never delayed, because a resource normally shows in its status what its own writes have changed.
  *

@@ -186,7 +186,7 @@ public final class StepRunner<S, T> {
     }
 
     /**
-     * Tells whether the object was created by an earlier incarnation of this process, or by a request whose reply was
+     * Tells whether the object was created by this operator before a restart, or by a request whose reply was
      * lost, and is not in the cache yet.
      */
     private boolean createdUnseen(ObjectRef target, Snapshot<S, T> from) {
@@ -354,7 +354,7 @@ public final class StepRunner<S, T> {
                 .anyMatch(owner -> Json.text(owner, "uid").equals(from.meta().uid()));
     }
 
-    // somebody has removed the owner reference: the apply restores it
+    // another client has removed the owner reference: the apply restores it
     private boolean appliedByUs(JsonObject live) {
         return Json.objects(live, "metadata", "managedFields").stream()
                 .anyMatch(entry -> writer.managers().ours(Json.text(entry, "manager"))

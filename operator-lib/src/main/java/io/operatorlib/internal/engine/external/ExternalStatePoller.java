@@ -6,8 +6,8 @@ import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
-import io.operatorlib.internal.engine.external.FactTable.Poll;
-import io.operatorlib.internal.engine.external.FactTable.Slot;
+import io.operatorlib.internal.engine.external.ExternalStateTable.Poll;
+import io.operatorlib.internal.engine.external.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.write.PlanExecutor;
@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the state of external systems in the background, each poll in its own thread. {@link FactTable} decides when.
+ * Polls the state of external systems in the background, each poll in its own thread.
+ * {@link ExternalStateTable} decides when.
  */
-public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
-    private static final Logger LOG = LoggerFactory.getLogger(FactLoop.class);
+public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ExternalStatePoller.class);
 
     /** The least time between two polls of a source, so that it has time for other clients. */
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(50);
@@ -42,7 +43,7 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
 
     private final Map<Class<?>, Controller.Observation<S, T, ?>> observations = new LinkedHashMap<>();
 
-    /** The facts that external actions can change: all but objects of Kubernetes. */
+    /** The types of state that external actions can change: all but objects of Kubernetes. */
     private final Set<Class<?>> changeable = new LinkedHashSet<>();
 
     private final Scheduler scheduler;
@@ -50,12 +51,12 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
     private final LastOutcomes outcomes;
     private final Consumer<ResourceKey> changed;
     private final Consumer<ResourceKey> sameAfterAction;
-    private final FactTable table = new FactTable();
+    private final ExternalStateTable table = new ExternalStateTable();
     private final RepeatedActions repeatedActions = new RepeatedActions();
     private final Scheduler.Gate gate;
     private volatile boolean stopped;
 
-    public FactLoop(
+    public ExternalStatePoller(
             Controller<S, T> controller,
             Scheduler scheduler,
             Observer<S, T> observer,
@@ -86,17 +87,17 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         gate.open();
     }
 
-    /** The facts of a resource, by the names of their types. */
+    /** The external state of a resource, by the names of its types. */
     public Map<String, ExternalState<?>> shown(ResourceKey key) {
-        var facts = new LinkedHashMap<String, ExternalState<?>>();
-        observations.keySet().forEach(type -> facts.put(type.getSimpleName(), shown(key, type)));
-        return facts;
+        var states = new LinkedHashMap<String, ExternalState<?>>();
+        observations.keySet().forEach(type -> states.put(type.getSimpleName(), shown(key, type)));
+        return states;
     }
 
-    /** Tells whether a fact of the resource is still being determined. */
-    public boolean asking(ResourceKey key) {
+    /** Tells whether some external state of the resource still waits for a poll. */
+    public boolean pending(ResourceKey key) {
         return shown(key).values().stream()
-                .anyMatch(fact -> fact instanceof ExternalState.Unknown<?> unknown && unknown.pending());
+                .anyMatch(state -> state instanceof ExternalState.Unknown<?> unknown && unknown.pending());
     }
 
     public ExternalState<?> shown(ResourceKey key, Class<?> type) {
@@ -139,7 +140,7 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
             return Duration.ZERO;
         }
         long left = last.get().notBefore() - now;
-        boolean perhaps = effects(key).anyMatch(FactTable.Effect.PERHAPS::equals);
+        boolean perhaps = effects(key).anyMatch(ExternalStateTable.Effect.PERHAPS::equals);
         if (left <= 0
                 && slots(key)
                         .allMatch(slot -> table.polledSince(slot, last.get().notBefore()))) {
@@ -161,12 +162,12 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         return changeable.stream().map(type -> new Slot(key, type));
     }
 
-    private Stream<FactTable.Effect> effects(ResourceKey key) {
+    private Stream<ExternalStateTable.Effect> effects(ResourceKey key) {
         return slots(key).map(table::effect);
     }
 
     private boolean showsEffect(ResourceKey key) {
-        return effects(key).anyMatch(FactTable.Effect.SHOWN::equals);
+        return effects(key).anyMatch(ExternalStateTable.Effect.SHOWN::equals);
     }
 
     @Override
@@ -224,7 +225,7 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
     }
 
     private void start(Poll poll) {
-        poll.runsIn(scheduler.fork("fact-" + poll.slot().type().getSimpleName(), () -> poll(poll)));
+        poll.runsIn(scheduler.fork("poll-" + poll.slot().type().getSimpleName(), () -> poll(poll)));
     }
 
     private void giveUp(long now) {
@@ -245,23 +246,23 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
         Slot slot = poll.slot();
         var observation = observations.get(slot.type());
         @Nullable Observed<S, T> seen = null;
-        ExternalState<?> fact;
+        ExternalState<?> state;
         try {
             seen = observer.read(slot.key(), outcomes.of(slot.key()), this::shown)
                     .orElse(null);
-            fact = seen == null || observation == null
+            state = seen == null || observation == null
                     ? ExternalState.unknown("the resource does not exist")
                     : known(observer.poll(observation, seen));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            fact = ExternalState.unknown("interrupted");
+            state = ExternalState.unknown("interrupted");
         } catch (Exception e) {
             scheduler.caught("the observation of " + slot.type().getSimpleName() + " of " + slot.key(), e);
-            fact = ExternalState.unknown(e.getMessage() == null ? e.toString() : e.getMessage());
+            state = ExternalState.unknown(e.getMessage() == null ? e.toString() : e.getMessage());
         }
         Duration interval = seen == null || observation == null ? RETRY_INTERVAL : interval(observation, seen);
         long now = scheduler.nanoTime();
-        switch (table.end(poll, fact, interval, now)) {
+        switch (table.end(poll, state, interval, now)) {
             case CHANGED -> {
                 slots(slot.key())
                         .filter(other -> !other.equals(slot) && changeable.contains(slot.type()))
@@ -269,14 +270,14 @@ public final class FactLoop<S, T> implements PlanExecutor.ActionListener {
                 scheduler.externalStateChanged(slot.type().getSimpleName() + " of " + slot.key());
                 changed.accept(slot.key());
             }
-            case SAME_AS_ASKED -> changed.accept(slot.key());
+            case SAME_BUT_AWAITED -> changed.accept(slot.key());
             case SAME_AFTER_ACTION -> sameAfterAction.accept(slot.key());
             case NONE -> {}
         }
         gate.open();
     }
 
-    private static <F> ExternalState<F> known(@Nullable F value) {
+    private static <E> ExternalState<E> known(@Nullable E value) {
         return value == null ? ExternalState.unknown("the source gave no answer") : ExternalState.known(value);
     }
 

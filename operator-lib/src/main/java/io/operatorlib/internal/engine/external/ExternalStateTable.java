@@ -18,38 +18,38 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The external state of each resource, and when to poll it again. A state machine without threads or waiting;
- * {@link FactLoop} drives it.
+ * {@link ExternalStatePoller} drives it.
  *
- * <p><b>Flow.</b> Each fact is {@code due → in flight → shown}, and due again after its interval. An external action on
- * the resource makes its facts unknown. The result of a poll that is in flight at that moment is discarded, and the
- * next poll begins as soon as the action has ended, and later and later while actions change no fact of the resource. If
- * a poll exceeds its deadline, the fact is unknown and a late result is ignored.
+ * <p><b>Flow.</b> Each {@link Slot} is {@code due → in flight → shown}, and due again after its interval. An external
+ * action on the resource makes its state unknown. The result of a poll that is in flight at that moment is discarded.
+ * The next poll begins as soon as the action has ended, or after a growing delay while actions change no state of the
+ * resource. If a poll exceeds its deadline, the state is unknown and a late result is ignored.
  *
- * <p><b>Guarantees.</b> A known fact comes from a poll that began after the last action had ended. At most one poll of
- * a fact is in flight, not counting overdue ones.
+ * <p><b>Guarantees.</b> A known state comes from a poll that began after the last action had ended. At most one poll of
+ * a slot is in flight, not counting overdue ones.
  *
  * <p><b>Limits.</b> {@link #PARALLEL} polls are in flight at a time. {@link #STUCK} polls may hang after their
  * deadline; then polling stops, and {@link #stuck()} returns true.
  */
-final class FactTable {
+final class ExternalStateTable {
     /** Polls spend most of their time waiting for a reply: this many keep the state of hundreds of resources fresh. */
     static final int PARALLEL = 8;
 
     /** Each hanging poll holds a thread forever. */
     static final int STUCK = 32;
 
-    /** While an action after the other changes nothing, each one waits longer for its poll, like a failed step. */
-    private static final Backoff IN_VAIN = Backoff.RECONCILE;
+    /** While successive actions change nothing, each one waits longer for its poll, like a failed step. */
+    private static final Backoff INEFFECTIVE_ACTIONS = Backoff.RECONCILE;
 
     static final ExternalState<?> NOT_YET = ExternalState.pending("not polled yet");
-    static final ExternalState<?> ACTED = ExternalState.pending("not polled since the last action");
+    static final ExternalState<?> AFTER_ACTION = ExternalState.pending("not polled since the last action");
 
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
     private final Set<Poll> inFlight = new LinkedHashSet<>();
     private int stuck;
 
-    /** One fact of one resource. */
+    /** One type of external state of one resource. */
     record Slot(ResourceKey key, Class<?> type) {}
 
     /** One poll in flight. */
@@ -87,17 +87,17 @@ final class FactTable {
     /**
      * A poll that exceeded its deadline.
      *
-     * @param changed whether the resource has to be reconciled, because its fact became unknown
+     * @param changed whether the resource has to be reconciled, because its state became unknown
      */
     record Late(Poll poll, boolean changed) {}
 
     private static final class Entry {
         private final Duration deadline;
         private ExternalState<?> shown = NOT_YET;
-        private ExternalState<?> before = NOT_YET; // the fact before the last action
+        private ExternalState<?> before = NOT_YET; // the state before the last action
         private boolean acting;
         private long actions;
-        private int actionsInVain; // in a row, each with a poll between them
+        private int ineffectiveActions; // in a row, each with a poll between them
         private int polls; // since the last action
         private boolean showsEffect;
         private boolean reports; // the next poll causes a reconcile whatever it finds
@@ -111,14 +111,14 @@ final class FactTable {
         }
     }
 
-    /** Begins to poll a fact, unless it is polled already. */
+    /** Begins to poll a slot, unless it is polled already. */
     synchronized void track(Slot slot, Duration deadline, long now) {
         if (entries.putIfAbsent(slot, new Entry(deadline)) == null) {
             due.put(slot, now);
         }
     }
 
-    /** Drops a fact of a resource that no longer exists. */
+    /** Drops a slot of a resource that no longer exists. */
     synchronized void forget(Slot slot) {
         entries.remove(slot);
         due.remove(slot);
@@ -130,7 +130,7 @@ final class FactTable {
     }
 
     /**
-     * Makes a fact unknown because an external action begins: a poll during the action could see the state before or
+     * Makes a state unknown because an external action begins: a poll during the action could see the state before or
      * after it.
      */
     synchronized void actionBegins(Slot slot) {
@@ -140,40 +140,42 @@ final class FactTable {
             entry.actions++;
             entry.polls = 0;
             entry.showsEffect = false;
-            if (!entry.shown.equals(ACTED)) {
+            if (!entry.shown.equals(AFTER_ACTION)) {
                 entry.before = entry.shown;
             }
-            entry.shown = ACTED;
+            entry.shown = AFTER_ACTION;
             due.remove(slot);
         }
     }
 
-    /** Makes a fact due because an external action has ended. */
+    /** Makes a slot due because an external action has ended. */
     synchronized void actionEnds(Slot slot, long now) {
         var entry = entries.get(slot);
         if (entry != null) {
             entry.acting = false;
-            var wait = entry.actionsInVain > 1 ? IN_VAIN.delay(entry.actionsInVain - 1L) : Duration.ZERO;
+            var wait = entry.ineffectiveActions > 1
+                    ? INEFFECTIVE_ACTIONS.delay(entry.ineffectiveActions - 1L)
+                    : Duration.ZERO;
             dueUnlessInFlight(entry, slot, now + wait.toNanos());
         }
     }
 
-    /** Polls a fact without delay, because another fact of its resource shows that the actions were not in vain. */
+    /** Polls a slot without delay, because another slot of its resource shows that the actions had an effect. */
     synchronized void actionsHadEffect(Slot slot, long now) {
         var entry = entries.get(slot);
         if (entry != null) {
-            entry.actionsInVain = 0;
-            if (entry.shown.equals(ACTED) && entry.poll == null && !entry.acting) {
+            entry.ineffectiveActions = 0;
+            if (entry.shown.equals(AFTER_ACTION) && entry.poll == null && !entry.acting) {
                 due.putIfEarlier(slot, now);
             }
         }
     }
 
-    /** What a fact tells about the effect of the last action. */
+    /** What a state tells about the effect of the last action. */
     enum Effect {
-        /** The fact is unknown, the same as before the action, or different in each poll. */
+        /** The state is unknown, the same as before the action, or different in each poll. */
         NOT_SHOWN,
-        /** One poll differs from the state before the action. That proves nothing about a fact that always changes. */
+        /** One poll differs from the state before the action. That proves nothing about a state that always changes. */
         PERHAPS,
         /** Two polls in a row have agreed on another state than before the action. */
         SHOWN
@@ -187,17 +189,17 @@ final class FactTable {
         return entry.polls == 1 && differs(entry, entry.shown) ? Effect.PERHAPS : Effect.NOT_SHOWN;
     }
 
-    private static boolean differs(Entry entry, ExternalState<?> fact) {
-        return entry.before.known().isPresent() && fact.known().isPresent() && !fact.equals(entry.before);
+    private static boolean differs(Entry entry, ExternalState<?> state) {
+        return entry.before.known().isPresent() && state.known().isPresent() && !state.equals(entry.before);
     }
 
-    /** Tells whether the last poll of a fact began at that time or later. */
+    /** Tells whether the last poll of a slot began at that time or later. */
     synchronized boolean polledSince(Slot slot, long time) {
         var entry = entries.get(slot);
         return entry != null && entry.polls > 0 && entry.began - time >= 0;
     }
 
-    /** Polls a fact at that time, or earlier if it is due then, and causes a reconcile whatever the poll finds. */
+    /** Polls a slot at that time, or earlier if it is due then, and causes a reconcile whatever the poll finds. */
     synchronized void pollAndReport(Slot slot, long at) {
         var entry = entries.get(slot);
         if (entry != null) {
@@ -231,7 +233,7 @@ final class FactTable {
     /** Sets the interval until the next poll, counted from the end of the last one. */
     synchronized void pace(Slot slot, Duration interval, long now) {
         var entry = entries.get(slot);
-        if (entry == null || entry.shown.equals(NOT_YET) || entry.shown.equals(ACTED)) {
+        if (entry == null || entry.shown.equals(NOT_YET) || entry.shown.equals(AFTER_ACTION)) {
             return; // in flight, or due now
         }
         long next = entry.ended + interval.toNanos();
@@ -244,7 +246,7 @@ final class FactTable {
             return Optional.empty();
         }
         return due.poll(now).map(slot -> {
-            var entry = Objects.requireNonNull(entries.get(slot), "a fact that is due is tracked");
+            var entry = Objects.requireNonNull(entries.get(slot), "a slot that is due is tracked");
             var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos());
             entry.poll = poll;
             entry.reports |= entry.refreshBy != null;
@@ -257,16 +259,16 @@ final class FactTable {
     /** What a poll means for the reconciler. */
     enum Change {
         NONE,
-        /** The fact is the same as before an action: no reason to retry a failed plan before its back-off has passed. */
+        /** The state is the same as before an action: no reason to retry a failed plan before its back-off has passed. */
         SAME_AFTER_ACTION,
-        /** The fact is the same, but a reconcile waits for the poll. */
-        SAME_AS_ASKED,
-        /** The fact has changed. */
+        /** The state is the same, but a reconcile waits for the poll. */
+        SAME_BUT_AWAITED,
+        /** The state has changed. */
         CHANGED
     }
 
     /** Stores the result of a poll. */
-    synchronized Change end(Poll poll, ExternalState<?> fact, Duration interval, long now) {
+    synchronized Change end(Poll poll, ExternalState<?> state, Duration interval, long now) {
         if (poll.overdue) {
             stuck--;
             return Change.NONE;
@@ -285,16 +287,16 @@ final class FactTable {
         dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
         entry.began = poll.began;
         entry.polls++;
-        entry.showsEffect |= entry.polls > 1 && fact.equals(entry.shown) && differs(entry, fact);
-        Change change = show(entry, fact);
-        entry.actionsInVain = change == Change.SAME_AFTER_ACTION ? entry.actionsInVain + 1 : 0;
+        entry.showsEffect |= entry.polls > 1 && state.equals(entry.shown) && differs(entry, state);
+        Change change = show(entry, state);
+        entry.ineffectiveActions = change == Change.SAME_AFTER_ACTION ? entry.ineffectiveActions + 1 : 0;
         return reported(entry, change);
     }
 
     private static Change reported(Entry entry, Change change) {
         boolean reports = entry.reports;
         entry.reports = false;
-        return reports && change != Change.CHANGED ? Change.SAME_AS_ASKED : change;
+        return reports && change != Change.CHANGED ? Change.SAME_BUT_AWAITED : change;
     }
 
     /** Gives up the polls that exceeded their deadline, and returns them. */
@@ -320,10 +322,10 @@ final class FactTable {
         return late;
     }
 
-    private static Change show(Entry entry, ExternalState<?> fact) {
-        boolean same = fact.equals(entry.shown);
-        boolean sameAgain = entry.shown.equals(ACTED) && fact.equals(entry.before);
-        entry.shown = fact;
+    private static Change show(Entry entry, ExternalState<?> state) {
+        boolean same = state.equals(entry.shown);
+        boolean sameAgain = entry.shown.equals(AFTER_ACTION) && state.equals(entry.before);
+        entry.shown = state;
         if (same) {
             return Change.NONE;
         }

@@ -10,21 +10,21 @@ import io.operatorlib.testing.internal.ProcessRun;
  */
 @Deprecated(since = "0.1.0")
 public final class Incarnation {
-    private final ProcessRun incarnation;
+    private final ProcessRun process;
 
-    Incarnation(ProcessRun incarnation) {
-        this.incarnation = incarnation;
+    Incarnation(ProcessRun process) {
+        this.process = process;
     }
 
     public String name() {
-        return incarnation.name();
+        return process.name();
     }
 
     public boolean crashed() {
-        return incarnation.crashed();
+        return process.crashed();
     }
 
     public Scheduler scheduler() {
-        return incarnation.scheduler();
+        return process.scheduler();
     }
 }

@@ -95,7 +95,7 @@ public final class Sim implements AutoCloseable {
 
     /** The clocks and threads for everything in the simulation that does not belong to the operator. */
     public Scheduler scheduler() {
-        return kernel.driver().incarnation.scheduler();
+        return kernel.driver().process.scheduler();
     }
 
     /**
@@ -235,7 +235,7 @@ public final class Sim implements AutoCloseable {
 
     /** Calls an observer after each change that the operator made in an external system, in the thread that made it. */
     public void observeActs(Consumer<String> observer) {
-        effects.observeActs(observer);
+        effects.observeExternal(observer);
     }
 
     /**
@@ -278,7 +278,7 @@ public final class Sim implements AutoCloseable {
 
     /** The number of starts of the operator so far, over all replicas. */
     public int incarnations() {
-        return processes.incarnations();
+        return processes.starts();
     }
 
     /**
@@ -350,7 +350,7 @@ public final class Sim implements AutoCloseable {
 
     /** The name of the process whose thread runs now, for example {@code operator-2}. */
     public String acting() {
-        return kernel.current().incarnation.name();
+        return kernel.current().process.name();
     }
 
     /**

@@ -19,21 +19,21 @@ import java.util.function.Supplier;
  */
 public final class SimPorts {
     private final Kernel kernel;
-    private final ProcessRun incarnation;
+    private final ProcessRun process;
     private final KubeApi kubeApi;
     private final Effects effects;
 
     SimPorts(
             Kernel kernel,
-            ProcessRun incarnation,
+            ProcessRun process,
             Supplier<KubeApi> kubeApi,
             Effects effects,
             Optional<WatchEventLog> events,
             Network network) {
         this.kernel = kernel;
-        this.incarnation = incarnation;
+        this.process = process;
         this.effects = effects;
-        this.kubeApi = new SimKubeApi(kernel, incarnation, kubeApi, effects, events, network);
+        this.kubeApi = new SimKubeApi(kernel, process, kubeApi, effects, events, network);
     }
 
     /** The Kubernetes API, behind a simulated network. */
@@ -43,7 +43,7 @@ public final class SimPorts {
 
     /** The clocks, threads and random numbers. */
     public Scheduler scheduler() {
-        return incarnation.scheduler();
+        return process.scheduler();
     }
 
     /** What an operator or an elector in this program is started with: its API client and its scheduler. */
@@ -53,7 +53,7 @@ public final class SimPorts {
 
     /** The name of this run of the program, for example {@code operator-2} after the first restart. */
     public String incarnation() {
-        return incarnation.name();
+        return process.name();
     }
 
     /**
@@ -62,7 +62,7 @@ public final class SimPorts {
      * @param what the call's name in the event log
      */
     public <R> R call(String what, Supplier<R> body) {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         kernel.pass();
         kernel.log(what, 0);
         R answer = body.get();
@@ -79,9 +79,9 @@ public final class SimPorts {
      *     java.util} that escapes from the operator's code counts as a bug
      */
     public <R> R effect(String what, Supplier<R> body, Supplier<? extends RuntimeException> noReply) {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         effects.tries(what);
         kernel.pass();
-        return effects.act(incarnation, what, body, noReply);
+        return effects.performExternal(process, what, body, noReply);
     }
 }

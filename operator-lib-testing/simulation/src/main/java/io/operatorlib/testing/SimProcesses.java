@@ -24,7 +24,7 @@ final class SimProcesses {
     private final Network operatorNetwork;
     private final List<SimProcess> operators = new ArrayList<>();
     private final List<ProcessRun> operatorRuns = new ArrayList<>();
-    private int incarnations;
+    private int starts;
     private @Nullable Duration absence;
 
     /**
@@ -42,12 +42,7 @@ final class SimProcesses {
     /** The ports of the test itself. */
     SimPorts ofTest(Supplier<KubeApi> server) {
         return new SimPorts(
-                kernel,
-                kernel.driver().incarnation,
-                server,
-                new Effects(kernel),
-                Optional.empty(),
-                new Network(kernel));
+                kernel, kernel.driver().process, server, new Effects(kernel), Optional.empty(), new Network(kernel));
     }
 
     /** Starts a program that does not belong to the operator. */
@@ -62,7 +57,7 @@ final class SimProcesses {
             String name, Supplier<KubeApi> server, Program program, Predicate<ApiRequest> counts, Runnable crashed) {
         var network = new Network(kernel);
         var process = begin(name, server, program, effects.shared(counts), Optional.empty(), network);
-        process.whenCrashed(() -> kernel.fork(kernel.driver().incarnation, name + "-crashed", crashed));
+        process.whenCrashed(() -> kernel.fork(kernel.driver().process, name + "-crashed", crashed));
         return new SimProcess(kernel, process, network);
     }
 
@@ -72,18 +67,18 @@ final class SimProcesses {
     }
 
     private void operator(Supplier<KubeApi> server, Program program, Effects own, Network network) {
-        var next = begin("operator-" + ++incarnations, server, program, own, Optional.of(watchEvents), network);
+        var next = begin("operator-" + ++starts, server, program, own, Optional.of(watchEvents), network);
         var process = new SimProcess(kernel, next, network);
         operators.add(process);
         operatorRuns.add(next);
         next.whenCrashed(() -> {
             operators.remove(process);
             operatorRuns.remove(next);
-            kernel.fork(kernel.driver().incarnation, "restart", () -> {
+            kernel.fork(kernel.driver().process, "restart", () -> {
                 var wait = absence == null ? own.restart() : absence;
                 absence = null;
                 try {
-                    kernel.driver().incarnation.scheduler().sleep(wait);
+                    kernel.driver().process.scheduler().sleep(wait);
                 } catch (InterruptedException e) {
                     throw new IllegalStateException("this thread is never interrupted", e);
                 }
@@ -99,9 +94,9 @@ final class SimProcesses {
             Effects own,
             Optional<WatchEventLog> seen,
             Network network) {
-        var incarnation = new ProcessRun(kernel, name, kernel.newRandom());
-        var ports = new SimPorts(kernel, incarnation, server, own, seen, network);
-        kernel.fork(incarnation, "main", () -> {
+        var process = new ProcessRun(kernel, name, kernel.newRandom());
+        var ports = new SimPorts(kernel, process, server, own, seen, network);
+        kernel.fork(process, "main", () -> {
             try {
                 program.start(ports);
             } catch (RuntimeException e) {
@@ -110,7 +105,7 @@ final class SimProcesses {
                 throw new IllegalStateException(name + " did not start", e);
             }
         });
-        return incarnation;
+        return process;
     }
 
     /** The processes of the operator that run now. */
@@ -124,8 +119,8 @@ final class SimProcesses {
     }
 
     /** The number of starts of the operator so far, over all replicas. */
-    int incarnations() {
-        return incarnations;
+    int starts() {
+        return starts;
     }
 
     /**
@@ -134,7 +129,7 @@ final class SimProcesses {
      * @param away how long they are down; null for the delay of the last crash point
      */
     void crash(@Nullable Duration away) {
-        if (incarnations == 0) {
+        if (starts == 0) {
             throw new IllegalStateException("no operator was started");
         }
         absence = away == null ? absence : away;

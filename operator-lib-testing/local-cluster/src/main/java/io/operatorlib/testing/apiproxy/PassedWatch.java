@@ -39,7 +39,7 @@ final class PassedWatch {
 
     /** What the rules say. */
     private sealed interface Say {
-        /** Whatever comes passes, that much later. */
+        /** Passes each event on, after that delay. */
         record Pass(Duration late) implements Say {}
 
         /** Nothing passes. */

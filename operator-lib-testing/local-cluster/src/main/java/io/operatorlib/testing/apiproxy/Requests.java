@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
-/** Requests that pass through a proxy, to which something is to happen: all that fit, or the n-th of them. */
+/** Requests that pass through a proxy, at which a fault is to be injected: all that match, or the n-th of them. */
 public final class Requests {
     private final Rules rules;
     private final Predicate<Call> which;

@@ -19,7 +19,7 @@ public final class Teller {
     private final boolean live;
 
     /**
-     * A teller.
+     * A printer of steps.
      *
      * @param live whether the output is a terminal
      */

@@ -95,7 +95,7 @@ public final class ChaosScenario<W> {
 
     /**
      * A scenario with two replicas of an operator, of which the one that holds a Lease leads; see {@link
-     * #leaderElection(String)}. Each must use the name of its incarnation as its identity in the Lease: {@code
+     * #leaderElection(String)}. Each must use the name of its process as its identity in the Lease: {@code
      * LeaderElection.lease(...).identity(ports.incarnation())}.
      *
      * @param name for reports and replay commands

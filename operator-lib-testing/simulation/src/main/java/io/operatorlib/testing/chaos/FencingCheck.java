@@ -55,9 +55,9 @@ final class FencingCheck {
     }
 
     /** Agents in the operator's pods are not fenced by its Lease, so only the replicas are checked. */
-    private void check(String act) {
+    private void check(String action) {
         if (sim.operators().stream().anyMatch(replica -> replica.name().equals(sim.acting()))) {
-            checkHolder("performed \"" + act + "\"");
+            checkHolder("performed \"" + action + "\"");
         }
     }
 

@@ -25,7 +25,7 @@ public final class Actor {
 
     final Kernel kernel;
     /** The process that this thread belongs to. */
-    public final ProcessRun incarnation;
+    public final ProcessRun process;
 
     final String name;
     private final Runnable body;
@@ -50,7 +50,7 @@ public final class Actor {
     /** Whether this actor caught {@code Crashed} and is abandoned where it is. */
     boolean lost;
 
-    /** Simulated calls since the crash of its incarnation: an actor that makes many of them caught {@code Crashed}. */
+    /** Simulated calls since the crash of its process: an actor that makes many of them caught {@code Crashed}. */
     int callsAfterCrash;
 
     /** The actors that wait for the end of this one. */
@@ -59,9 +59,9 @@ public final class Actor {
     private volatile boolean turn;
     private @Nullable Thread thread;
 
-    Actor(Kernel kernel, ProcessRun incarnation, String name, Runnable body) {
+    Actor(Kernel kernel, ProcessRun process, String name, Runnable body) {
         this.kernel = kernel;
-        this.incarnation = incarnation;
+        this.process = process;
         this.name = name;
         this.body = body;
     }
@@ -149,11 +149,11 @@ public final class Actor {
         awaitTurn();
         Throwable uncaught = null;
         try {
-            if (!incarnation.crashed()) {
+            if (!process.crashed()) {
                 body.run();
             }
         } catch (Crashed e) {
-            uncaught = incarnation.crashed() ? null : e;
+            uncaught = process.crashed() ? null : e;
         } catch (Throwable e) {
             uncaught = e;
         }

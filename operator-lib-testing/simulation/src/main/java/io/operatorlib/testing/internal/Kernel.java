@@ -151,7 +151,7 @@ public final class Kernel {
 
     // ---- simulated calls ----
 
-    /** Begins a simulated call of an incarnation, in the current actor. */
+    /** Begins a simulated call of a process, in the current actor. */
     public void enter(ProcessRun caller) {
         if (checks.running()) {
             throw new IllegalStateException("an invariant or an awaited condition made a simulated call of "
@@ -163,7 +163,7 @@ public final class Kernel {
             throw new IllegalStateException("thread " + Thread.currentThread().getName() + " made a simulated call of "
                     + caller.name() + ", but does not belong to the simulation. Start threads only by Scheduler.fork");
         }
-        if (closing || caller.crashed() || current.incarnation.crashed()) {
+        if (closing || caller.crashed() || current.process.crashed()) {
             if (++current.callsAfterCrash > CALLS_AFTER_CRASH) {
                 checks.fail(
                         Invariants.PROGRESS,
@@ -177,8 +177,8 @@ public final class Kernel {
     }
 
     /** Starts an actor. */
-    public Actor fork(ProcessRun incarnation, String name, Runnable body) {
-        var actor = new Actor(this, incarnation, incarnation.name() + "/" + name + "#" + ++actorsMade, body);
+    public Actor fork(ProcessRun process, String name, Runnable body) {
+        var actor = new Actor(this, process, process.name() + "/" + name + "#" + ++actorsMade, body);
         living.add(actor);
         queue.add(actor);
         return actor;
@@ -231,11 +231,11 @@ public final class Kernel {
         }
     }
 
-    /** Wakes all waiting actors of a crashed incarnation, so that their stacks unwind. */
+    /** Wakes all waiting actors of a crashed process, so that their stacks unwind. */
     void unwind(ProcessRun crashed) {
         thaw(crashed);
         for (var actor : living) {
-            if (actor.incarnation == crashed && actor.state == Actor.State.WAITING) {
+            if (actor.process == crashed && actor.state == Actor.State.WAITING) {
                 queue.makeReady(actor);
             }
         }
@@ -287,7 +287,7 @@ public final class Kernel {
         for (var actor : List.copyOf(living)) {
             if (actor.isBound() && !actor.lost) {
                 current = actor;
-                actor.incarnation.end();
+                actor.process.end();
                 actor.giveTurn();
                 if (!driver.awaitTurn(STUCK)) {
                     throw new SimulationFailure(Invariants.PROGRESS, actor.blockedFor(STUCK), null);
@@ -308,8 +308,8 @@ public final class Kernel {
         if (me == driver) {
             throwFailure();
         }
-        if (closing || me.incarnation.crashed()) {
-            throw new Crashed(me.incarnation.name());
+        if (closing || me.process.crashed()) {
+            throw new Crashed(me.process.name());
         }
     }
 
@@ -387,13 +387,13 @@ public final class Kernel {
         return chosen;
     }
 
-    /** Pauses all actors of an incarnation, while virtual time goes on. */
-    public void freeze(ProcessRun incarnation) {
-        queue.freeze(incarnation);
+    /** Pauses all actors of a process, while virtual time goes on. */
+    public void freeze(ProcessRun process) {
+        queue.freeze(process);
     }
 
-    /** Resumes the actors of a paused incarnation. */
-    public void thaw(ProcessRun incarnation) {
-        queue.thaw(incarnation);
+    /** Resumes the actors of a paused process. */
+    public void thaw(ProcessRun process) {
+        queue.thaw(process);
     }
 }

@@ -31,7 +31,7 @@ public final class ProcessRun {
         this.scheduler = new SimScheduler(kernel, this);
     }
 
-    /** The process's name with the number of the incarnation, for example {@code operator-2}. */
+    /** The program's name with the number of its start, for example {@code operator-2}. */
     public String name() {
         return name;
     }

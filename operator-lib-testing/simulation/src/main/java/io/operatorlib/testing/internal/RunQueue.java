@@ -24,9 +24,9 @@ final class RunQueue {
 
     // ---- ready actors ----
 
-    /** Adds an actor that can run. An actor of a paused incarnation is held back until {@link #thaw}. */
+    /** Adds an actor that can run. An actor of a paused process is held back until {@link #thaw}. */
     void add(Actor actor) {
-        (actor.incarnation.frozen() ? actor.incarnation.held() : ready).add(actor);
+        (actor.process.frozen() ? actor.process.held() : ready).add(actor);
     }
 
     /** Ends the wait of an actor, and adds it. */
@@ -59,18 +59,17 @@ final class RunQueue {
         return chosen;
     }
 
-    /** Holds back the actors of an incarnation. */
-    void freeze(ProcessRun incarnation) {
-        incarnation.freeze(true);
-        ready.removeIf(
-                actor -> actor.incarnation == incarnation && incarnation.held().add(actor));
+    /** Holds back the actors of a process. */
+    void freeze(ProcessRun process) {
+        process.freeze(true);
+        ready.removeIf(actor -> actor.process == process && process.held().add(actor));
     }
 
     /** Adds the actors that were held back. */
-    void thaw(ProcessRun incarnation) {
-        incarnation.freeze(false);
-        ready.addAll(incarnation.held());
-        incarnation.held().clear();
+    void thaw(ProcessRun process) {
+        process.freeze(false);
+        ready.addAll(process.held());
+        process.held().clear();
     }
 
     // ---- virtual time ----

@@ -10,41 +10,41 @@ import java.util.random.RandomGenerator;
 
 /**
  * The {@link Scheduler} of one {@link ProcessRun}: virtual time, actors instead of threads, random numbers from the seed.
- * Each blocking call lets other actors run. After a crash of the incarnation every call throws {@link Crashed}.
+ * Each blocking call lets other actors run. After a crash of the process every call throws {@link Crashed}.
  */
 final class SimScheduler implements Scheduler {
     /** The start of virtual time: a date that cannot be mistaken for today. */
     static final Instant BEGINNING = Instant.parse("2030-01-01T00:00:00Z");
 
     private final Kernel kernel;
-    private final ProcessRun incarnation;
+    private final ProcessRun process;
 
-    SimScheduler(Kernel kernel, ProcessRun incarnation) {
+    SimScheduler(Kernel kernel, ProcessRun process) {
         this.kernel = kernel;
-        this.incarnation = incarnation;
+        this.process = process;
     }
 
     @Override
     public Instant now() {
-        kernel.enter(incarnation);
-        return BEGINNING.plusNanos(kernel.nanos()).plus(incarnation.clockAhead());
+        kernel.enter(process);
+        return BEGINNING.plusNanos(kernel.nanos()).plus(process.clockAhead());
     }
 
     @Override
     public long nanoTime() {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         return kernel.nanos();
     }
 
     @Override
     public RandomGenerator random() {
-        kernel.enter(incarnation);
-        return incarnation.random();
+        kernel.enter(process);
+        return process.random();
     }
 
     @Override
     public void sleep(Duration time) throws InterruptedException {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         var unused = kernel.await("the end of a sleep", kernel.deadlineIn(time));
     }
 
@@ -55,20 +55,20 @@ final class SimScheduler implements Scheduler {
 
     @Override
     public Task fork(String name, Runnable body) {
-        kernel.enter(incarnation);
-        return new SimTask(kernel.fork(incarnation, name, body));
+        kernel.enter(process);
+        return new SimTask(kernel.fork(process, name, body));
     }
 
     @Override
     public void caught(String where, Throwable thrown) {
-        kernel.enter(incarnation);
-        incarnation.caught(where, thrown);
+        kernel.enter(process);
+        process.caught(where, thrown);
         kernel.caught(where, thrown);
     }
 
     @Override
     public void externalStateChanged(String what) {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         kernel.disturbed();
     }
 
@@ -78,13 +78,13 @@ final class SimScheduler implements Scheduler {
 
         @Override
         public long ticket() {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             return openings;
         }
 
         @Override
         public void open() {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             openings++;
             waiters.forEach(kernel::wake);
             waiters.clear();
@@ -92,7 +92,7 @@ final class SimScheduler implements Scheduler {
 
         @Override
         public boolean await(long ticket, Duration atMost) throws InterruptedException {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             if (openings > ticket) {
                 kernel.pass();
                 return true;
@@ -117,13 +117,13 @@ final class SimScheduler implements Scheduler {
 
         @Override
         public void interrupt() {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             kernel.interrupt(actor);
         }
 
         @Override
         public boolean join(Duration atMost) throws InterruptedException {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             if (actor.state == Actor.State.ENDED) {
                 kernel.pass();
                 return true;

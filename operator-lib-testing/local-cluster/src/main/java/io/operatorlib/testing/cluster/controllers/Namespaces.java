@@ -44,7 +44,7 @@ final class Namespaces {
         return Controller.of(kind)
                 .watches(V1ServiceAccount.class, account -> named(account, ACCOUNT))
                 .watches(V1ConfigMap.class, map -> named(map, ROOT_CA))
-                .handles(Empty.class, (act, seen, context) -> emptier.empty(act.namespace()))
+                .handles(Empty.class, (action, seen, context) -> emptier.empty(action.namespace()))
                 .reconcile(this::reconcile);
     }
 

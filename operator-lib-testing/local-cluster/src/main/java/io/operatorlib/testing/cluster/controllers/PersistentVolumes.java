@@ -49,7 +49,7 @@ final class PersistentVolumes {
                                         .getNamespace()
                                         .equals(volume.spec().getClaimRef().getNamespace()))
                 .finalizer(PROTECTION)
-                .handles(DeleteFolder.class, (act, seen, context) -> deleter.accept(Path.of(act.path())))
+                .handles(DeleteFolder.class, (action, seen, context) -> deleter.accept(Path.of(action.path())))
                 .reconcile(this::reconcile);
     }
 

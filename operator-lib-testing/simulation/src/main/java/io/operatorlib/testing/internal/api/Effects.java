@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of an operator over all its incarnations, in order, and the faults that are injected at them. An effect is a
+ * The effects of an operator over all its restarts, in order, and the faults that are injected at them. An effect is a
  * write to the API server or a call that changes an external system.
  */
 public final class Effects {
@@ -219,7 +219,7 @@ public final class Effects {
         return restart;
     }
 
-    /** Performs an effect of an incarnation, and injects the fault that is due at it. */
+    /** Performs an effect of a process, and injects the fault that is due at it. */
     <R> R perform(ProcessRun process, String what, Supplier<R> effect, Supplier<? extends RuntimeException> noReply) {
         done.add(what);
         kernel.log("effect " + done.size() + ": " + what, 0);
@@ -245,11 +245,11 @@ public final class Effects {
     }
 
     /** Performs an effect on an external system, and injects the fault that is due at it. */
-    public <R> R act(
+    public <R> R performExternal(
             ProcessRun process, String what, Supplier<R> effect, Supplier<? extends RuntimeException> noReply) {
         Supplier<R> observed = () -> {
             R result = effect.get();
-            repeated.ifPresent(all -> all.acted(what));
+            repeated.ifPresent(all -> all.performedExternal(what));
             observers.forEach(observer -> observer.accept(what));
             return result;
         };
@@ -257,7 +257,7 @@ public final class Effects {
     }
 
     /** Calls an observer after each effect on an external system, in the thread that performed it. */
-    public void observeActs(Consumer<String> observer) {
+    public void observeExternal(Consumer<String> observer) {
         observers.add(observer);
     }
 

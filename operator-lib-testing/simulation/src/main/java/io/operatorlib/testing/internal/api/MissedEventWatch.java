@@ -27,15 +27,15 @@ final class MissedEventWatch extends ForwardingWatch {
     static final String DROPPED = "event dropped: ";
 
     private final Kernel kernel;
-    private final ProcessRun incarnation;
+    private final ProcessRun process;
     private final WatchEventLog events;
     private final Deque<Next> ready = new ArrayDeque<>();
     private boolean expired;
 
-    MissedEventWatch(Kernel kernel, ProcessRun incarnation, WatchEventLog events, ApiWatch watch) {
+    MissedEventWatch(Kernel kernel, ProcessRun process, WatchEventLog events, ApiWatch watch) {
         super(watch);
         this.kernel = kernel;
-        this.incarnation = incarnation;
+        this.process = process;
         this.events = events;
     }
 
@@ -53,7 +53,7 @@ final class MissedEventWatch extends ForwardingWatch {
         }
         Optional<WatchEvent> event = WatchEvent.of(line);
         if (event.isPresent()) {
-            var way = events.count(incarnation, event.get());
+            var way = events.count(process, event.get());
             if (way.isPresent()) {
                 kernel.log(HELD_BACK + event.get(), 0);
                 return way.get() == BlindSpot.Way.HELD ? delayed(line, event.get()) : dropped(line, event.get());
@@ -63,17 +63,16 @@ final class MissedEventWatch extends ForwardingWatch {
     }
 
     private Next delayed(Line line, WatchEvent event) throws InterruptedException {
-        incarnation.scheduler().sleep(WatchEventLog.DELAY);
+        process.scheduler().sleep(WatchEventLog.DELAY);
         kernel.log(DELIVERED + event, 0);
         return line;
     }
 
     private Next dropped(Line line, WatchEvent event) throws InterruptedException {
-        long until = incarnation.scheduler().nanoTime() + WatchEventLog.DELAY.toNanos();
+        long until = process.scheduler().nanoTime() + WatchEventLog.DELAY.toNanos();
         ready.add(line);
-        while (incarnation.scheduler().nanoTime() < until) {
-            var next =
-                    watch.next(Duration.ofNanos(until - incarnation.scheduler().nanoTime()));
+        while (process.scheduler().nanoTime() < until) {
+            var next = watch.next(Duration.ofNanos(until - process.scheduler().nanoTime()));
             if (next instanceof Line later) {
                 ready.add(later);
                 if (WatchEvent.of(later)

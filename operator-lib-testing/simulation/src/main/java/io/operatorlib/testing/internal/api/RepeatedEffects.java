@@ -55,7 +55,7 @@ public final class RepeatedEffects {
     private boolean allowed;
     private Optional<String> violation = Optional.empty();
 
-    /** Counts the effects of one operator over all its incarnations. */
+    /** Counts the effects of one operator over all its restarts. */
     public RepeatedEffects(Kernel kernel) {
         this.kernel = kernel;
         kernel.check(
@@ -138,7 +138,7 @@ public final class RepeatedEffects {
     }
 
     /** Records a call that has changed an external system. */
-    void acted(String what) {
+    void performedExternal(String what) {
         if (isIntended(what)) {
             return;
         }

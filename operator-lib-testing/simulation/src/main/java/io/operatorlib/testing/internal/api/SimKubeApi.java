@@ -22,7 +22,7 @@ public final class SimKubeApi implements KubeApi {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final Kernel kernel;
-    private final ProcessRun incarnation;
+    private final ProcessRun process;
     private final Supplier<KubeApi> server;
     private final Effects effects;
     private final Optional<WatchEventLog> events;
@@ -31,13 +31,13 @@ public final class SimKubeApi implements KubeApi {
     /** @param events counts the watch events; empty for a program that misses none */
     public SimKubeApi(
             Kernel kernel,
-            ProcessRun incarnation,
+            ProcessRun process,
             Supplier<KubeApi> server,
             Effects effects,
             Optional<WatchEventLog> events,
             Network network) {
         this.kernel = kernel;
-        this.incarnation = incarnation;
+        this.process = process;
         this.server = server;
         this.effects = effects;
         this.events = events;
@@ -46,14 +46,14 @@ public final class SimKubeApi implements KubeApi {
 
     @Override
     public ApiResponse send(ApiRequest request) {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         long end = kernel.deadlineIn(request.deadline());
         boolean effect = effects.counts(request);
         if (effect) {
             effects.tries(request.toString());
         }
         kernel.pass();
-        var refused = network.send(incarnation, request, end);
+        var refused = network.send(process, request, end);
         if (refused.isPresent()) {
             return logged(request, refused.get());
         }
@@ -62,7 +62,7 @@ public final class SimKubeApi implements KubeApi {
         }
         var response = effect
                 ? effects.perform(
-                        incarnation,
+                        process,
                         request.toString(),
                         () -> logged(request, server.get().send(request)),
                         () -> new NoReplyException("the reply was lost"))
@@ -70,21 +70,21 @@ public final class SimKubeApi implements KubeApi {
         if (request.method().mutating()) {
             kernel.changed();
             if (events.isPresent()) {
-                network.travel(incarnation, end);
+                network.travel(process, end);
             }
         }
         if (network.loses(request)) {
             throw new NoReplyException("the reply was lost");
         }
-        network.reply(incarnation, end);
+        network.reply(process, end);
         return network.replacement(request).map(other -> logged(request, other)).orElse(response);
     }
 
     @Override
     public ApiWatch watch(ApiRequest request) {
-        kernel.enter(incarnation);
+        kernel.enter(process);
         kernel.pass();
-        var refused = network.send(incarnation, request, kernel.deadlineIn(request.deadline()));
+        var refused = network.send(process, request, kernel.deadlineIn(request.deadline()));
         if (refused.isPresent()) {
             return new Refused(
                     refused.get().status(), logged(request, refused.get()).text());
@@ -99,7 +99,7 @@ public final class SimKubeApi implements KubeApi {
         boolean behind =
                 old.isPresent() && (StaleReads.allowed(request) || StaleReads.continues(request, old.getAsLong()));
         return new SimWatch(
-                events.<ApiWatch>map(counted -> new MissedEventWatch(kernel, incarnation, counted, watch))
+                events.<ApiWatch>map(counted -> new MissedEventWatch(kernel, process, counted, watch))
                         .orElse(watch),
                 behind);
     }
@@ -154,7 +154,7 @@ public final class SimKubeApi implements KubeApi {
 
         @Override
         public Next next(Duration atMost) throws InterruptedException {
-            kernel.enter(incarnation);
+            kernel.enter(process);
             long end = kernel.deadlineIn(atMost);
             var next = take(end);
             while (silent(next)) {
@@ -168,7 +168,7 @@ public final class SimKubeApi implements KubeApi {
                 if (left <= 0) {
                     return new Idle();
                 }
-                incarnation.scheduler().sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
+                process.scheduler().sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
                 next = take(end);
             }
             if (skipped) {
@@ -187,9 +187,9 @@ public final class SimKubeApi implements KubeApi {
             }
             var lag = network.lag();
             if (!lag.isZero()) {
-                incarnation.scheduler().sleep(lag);
+                process.scheduler().sleep(lag);
             }
-            kernel.enter(incarnation);
+            kernel.enter(process);
             if (next instanceof Line line) {
                 if (delayed == next) {
                     note(MissedEventWatch.DELIVERED, line);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The watch events that an operator gets over all its incarnations, in order, and the one that it misses. */
+/** The watch events that an operator gets over all its restarts, in order, and the one that it misses. */
 public final class WatchEventLog {
     /** How long an event is delayed: longer than an operator's back-offs, shorter than the silence that ends a watch. */
     static final Duration DELAY = Duration.ofSeconds(45);
@@ -75,7 +75,7 @@ public final class WatchEventLog {
     }
 
     /**
-     * Counts an event that an incarnation is about to get, and crashes the incarnation if it is to restart here.
+     * Counts an event that a process is about to get, and crashes the process if it is to restart here.
      *
      * @return how the operator misses the event, if it does
      */
@@ -104,9 +104,9 @@ public final class WatchEventLog {
 
     private void restart(ProcessRun receiver, ApiFault old) {
         network.add(old);
-        kernel.fork(kernel.driver().incarnation, "the API server catches up", () -> {
+        kernel.fork(kernel.driver().process, "the API server catches up", () -> {
             try {
-                kernel.driver().incarnation.scheduler().sleep(DELAY);
+                kernel.driver().process.scheduler().sleep(DELAY);
             } catch (InterruptedException e) {
                 throw new IllegalStateException("this thread is never interrupted", e);
             }

@@ -97,10 +97,10 @@ public final class BuiltInRules implements KindRules {
     public Decoded decode(JsonObject sent) {
         Decoded decoded = ModelDecoder.decode(schema, sent, ModelDecoder.context(kind, version));
         if (decoded instanceof Decoded.Read read) {
-            List<String> complaints = read.complaints().stream()
+            List<String> warnings = read.complaints().stream()
                     .map(path -> "unknown field \"" + path + "\"")
                     .toList();
-            return new Decoded.Read(read.object(), complaints);
+            return new Decoded.Read(read.object(), warnings);
         }
         return decoded;
     }

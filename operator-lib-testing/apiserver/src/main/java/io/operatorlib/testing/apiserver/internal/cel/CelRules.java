@@ -48,7 +48,7 @@ public final class CelRules {
     }
 
     /** Receives rules that do not compile. */
-    public interface Complaints {
+    public interface CompileErrors {
         /**
          * Reports a rule.
          *
@@ -68,15 +68,15 @@ public final class CelRules {
      * @param path the schema's position in its definition
      * @return the rules, or null if there are none
      */
-    public static @Nullable CelRules of(Schema schema, Path path, boolean resource, Complaints complaints) {
-        List<CelRule> rules = compiled(schema, path, resource, complaints);
+    public static @Nullable CelRules of(Schema schema, Path path, boolean resource, CompileErrors errors) {
+        List<CelRule> rules = compiled(schema, path, resource, errors);
         Map<String, CelRules> properties = new LinkedHashMap<>();
         schema.children().properties().forEach((name, property) -> {
             CelRules below = of(
                     property,
                     path.child("properties").key(name),
                     property.extensions().embedded(),
-                    complaints);
+                    errors);
             if (below != null) {
                 properties.put(name, below);
             }
@@ -88,11 +88,11 @@ public final class CelRules {
                         values,
                         path.child("additionalProperties"),
                         values.extensions().embedded(),
-                        complaints);
+                        errors);
         Schema elements = schema.children().items();
         CelRules items = elements == null
                 ? null
-                : of(elements, path.child("items"), elements.extensions().embedded(), complaints);
+                : of(elements, path.child("items"), elements.extensions().embedded(), errors);
         boolean none = rules.isEmpty() && properties.isEmpty() && additional == null && items == null;
         return none ? null : new CelRules(schema, resource, rules, properties, additional, items);
     }
@@ -117,7 +117,7 @@ public final class CelRules {
         return items;
     }
 
-    private static List<CelRule> compiled(Schema schema, Path path, boolean resource, Complaints complaints) {
+    private static List<CelRule> compiled(Schema schema, Path path, boolean resource, CompileErrors errors) {
         List<Rule> sources = schema.extensions().rules();
         if (sources.isEmpty()) {
             return List.of();
@@ -141,7 +141,7 @@ public final class CelRules {
                                     source.optionalOldSelf(), optional -> CelRule.compiler(types, self, optional))));
                 }
             } catch (CelRule.UncompilableException e) {
-                complaints.add(at, e, source);
+                errors.add(at, e, source);
             }
         }
         return List.copyOf(rules);

@@ -94,7 +94,7 @@ public final class CustomRules implements KindRules {
 
     @Override
     public Decoded decode(JsonObject sent) {
-        List<String> complaints = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         JsonObject object = sent.deepCopy();
         if (object.get("metadata") != null) {
             JsonElement sentMetadata = object.get("metadata");
@@ -106,11 +106,11 @@ public final class CustomRules implements KindRules {
             if (!(decoded instanceof Decoded.Read read)) {
                 return decoded;
             }
-            read.complaints().forEach(path -> complaints.add(unknown("metadata." + path)));
+            read.complaints().forEach(path -> warnings.add(unknown("metadata." + path)));
             object.add("metadata", read.object());
         }
-        Pruning.prune(schema, object).forEach(path -> complaints.add(unknown(path)));
-        return new Decoded.Read(object, complaints);
+        Pruning.prune(schema, object).forEach(path -> warnings.add(unknown(path)));
+        return new Decoded.Read(object, warnings);
     }
 
     private static String unknown(String path) {

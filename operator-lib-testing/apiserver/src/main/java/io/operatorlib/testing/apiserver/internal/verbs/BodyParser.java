@@ -28,9 +28,9 @@ final class BodyParser {
     /**
      * A parsed object.
      *
-     * @param complaints warnings, for example about unknown fields
+     * @param warnings for the client, for example about unknown fields
      */
-    record Body(JsonObject object, List<String> complaints) {}
+    record Body(JsonObject object, List<String> warnings) {}
 
     /** A media type without its parameters. */
     static String mediaType(String contentType) {
@@ -127,13 +127,13 @@ final class BodyParser {
             throw ApiError.badRequest(refused.message());
         }
         var read = (Decoded.Read) decoded;
-        var complaints = new ArrayList<>(duplicates);
-        complaints.addAll(read.complaints());
-        if (options.fieldValidation().equals("Strict") && !complaints.isEmpty()) {
+        var warnings = new ArrayList<>(duplicates);
+        warnings.addAll(read.complaints());
+        if (options.fieldValidation().equals("Strict") && !warnings.isEmpty()) {
             throw ApiError.badRequest(handled(kind.kind(), kind.version(), kind) + "strict decoding error: "
-                    + String.join(", ", complaints));
+                    + String.join(", ", warnings));
         }
-        return new Body(read.object(), options.fieldValidation().equals("Warn") ? complaints : List.of());
+        return new Body(read.object(), options.fieldValidation().equals("Warn") ? warnings : List.of());
     }
 
     /** Parses an applied configuration: an object of the kind, in JSON. */

@@ -89,7 +89,7 @@ final class Patches {
             checkIdentity(kind, old, patched);
             BodyParser.Body body = read(kind, patched, options);
             warnings.clear();
-            warnings.addAll(body.complaints());
+            warnings.addAll(body.warnings());
             return body.object();
         });
         return reply.warning(warnings);
@@ -131,7 +131,7 @@ final class Patches {
         boolean there = store.get(Versions.stored(kind), key) != null;
         if (!there && call.subresource().isEmpty()) {
             try {
-                return created(call, kind, configuration, options, writer).warning(body.complaints());
+                return created(call, kind, configuration, options, writer).warning(body.warnings());
             } catch (ApiError e) {
                 // if another client has created the object meanwhile, merge with it
                 if (!e.reason().equals("AlreadyExists")) {
@@ -140,7 +140,7 @@ final class Patches {
             }
         }
         return writes.change(call, kind, options, writer, live -> merged(kind, live, configuration, writer, options))
-                .warning(body.complaints());
+                .warning(body.warnings());
     }
 
     private JsonObject merged(

@@ -58,7 +58,7 @@ final class Writes {
         BodyParser.Body body = BodyParser.object(call, kind, options);
         JsonObject sent = SigningRequests.from(caller, kind, body.object());
         return create(kind, call.namespace(), sent, options, Ownership.Writer.update(options, ""))
-                .warning(body.complaints());
+                .warning(body.warnings());
     }
 
     /** Creates an object that was parsed from a request. */
@@ -148,9 +148,9 @@ final class Writes {
         if (strategies.createsOnUpdate(kind)
                 && call.subresource().isEmpty()
                 && store.get(Versions.stored(kind), key) == null) {
-            return create(kind, call.namespace(), sent, options, writer).warning(body.complaints());
+            return create(kind, call.namespace(), sent, options, writer).warning(body.warnings());
         }
-        return change(call, kind, options, writer, old -> sent).warning(body.complaints());
+        return change(call, kind, options, writer, old -> sent).warning(body.warnings());
     }
 
     /**

@@ -226,9 +226,8 @@ public final class Operator {
 
     /**
      * Starts the operator in threads of its own with everything that it has when it is {@link #run}, and returns at once:
-     * the server for probes and metrics, the webhooks, the event sources, and the check of its permissions.
-     * For a program with its
-     * own {@code main}, which also calls {@link RunningOperator#stop}.
+     * the server for probes and metrics, the webhooks, the event sources, and the check of its permissions. For a program
+     * with its own {@code main}, which also calls {@link RunningOperator#stop}.
      *
      * <p>The threads do not keep the process alive, unless the environment has {@link Schedulers#system(ThreadFactory)
      * a scheduler} that makes other ones.

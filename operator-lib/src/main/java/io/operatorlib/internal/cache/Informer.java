@@ -416,8 +416,7 @@ public final class Informer {
             retries.pause();
         }
         // A server that is shut down for a restore may close its streams gracefully, but too early. If the connection
-        // was
-        // interrupted, the end arrives too late. In both cases the version of the server is checked again.
+        // was interrupted, the end arrives too late. In both cases the version of the server is checked again.
         boolean inTime = lived.compareTo(asked) >= 0 && lived.compareTo(asked.plus(LATE)) < 0;
         return new InformerState.Watching(stream.version(), !inTime || stream.end() != WatchStream.End.CLOSED);
     }

@@ -216,8 +216,7 @@ public final class Store {
     }
 
     // The next server-side apply is compared with the entries of earlier ones. The other entries are not needed, and
-    // are
-    // often half of an object.
+    // are often half of an object.
     private static void dropUpdateEntries(JsonObject json) {
         if (Json.at(json, "metadata", "managedFields") instanceof JsonArray entries) {
             entries.asList().removeIf(entry -> !Json.text(entry, "operation").equals("Apply"));

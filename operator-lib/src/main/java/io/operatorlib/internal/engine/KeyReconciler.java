@@ -110,8 +110,7 @@ final class KeyReconciler<S, T> {
         if (from.seen().lastOutcome() instanceof Outcome.Failed failed
                 && failed.reason().equals(Failure.DEADLINE)) {
             // The attempt that took too long could not report this itself. If the report fails now, the plan is made
-            // all
-            // the same, and its outcome is reported.
+            // all the same, and its outcome is reported.
             var report = status.writeWithoutPlan(attempt, Optional.of(from.object()), failed);
             if (report == StatusWriter.Report.WRITTEN) {
                 return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);

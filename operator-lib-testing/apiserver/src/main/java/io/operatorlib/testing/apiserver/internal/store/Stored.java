@@ -64,9 +64,8 @@ public final class Stored {
         return known != null && known.kind() == kind;
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // a changed definition makes new kinds; to compare schemas would cost more than to
-    // encode
+    // a changed definition makes new kinds; to compare schemas would cost more than to encode
+    @SuppressWarnings("ReferenceEquality")
     private View view(ServedKind kind) {
         View known = view;
         if (known == null || known.kind() != kind) {

@@ -24,7 +24,7 @@ class AgentsTest {
 
     private static final class Fake implements Agent {
         private Optional<State> state = Optional.empty();
-        private boolean well;
+        private boolean healthy;
         private long expected;
 
         @Override
@@ -41,12 +41,12 @@ class AgentsTest {
 
         @Override
         public boolean ready() {
-            return well;
+            return healthy;
         }
 
         @Override
         public boolean alive() {
-            return !well;
+            return !healthy;
         }
     }
 
@@ -81,7 +81,7 @@ class AgentsTest {
     }
 
     @Test
-    void whoIsSomebodyElseOrDoesNotKnowYetIsSilent() throws Exception {
+    void anAgentWithAnotherIdentityOrWithoutAStateIsSilent() throws Exception {
         assertThat(ask("db-1")).as("it does not know yet").isEmpty();
         agent.state = Optional.of(new State("db-1", 1, List.of("a")));
         assertThat(ask("db-2")).as("its address was another one's").isEmpty();
@@ -91,10 +91,10 @@ class AgentsTest {
     }
 
     @Test
-    void aKubeletIsToldWhetherItIsReadyAndWhetherItLives() throws Exception {
+    void anAgentAnswersReadinessAndLivenessProbes() throws Exception {
         assertThat(status("/ready")).isEqualTo(503);
         assertThat(status("/live")).isEqualTo(200);
-        agent.well = true;
+        agent.healthy = true;
         assertThat(status("/ready")).isEqualTo(200);
         assertThat(status("/live")).isEqualTo(503);
         assertThat(status("/state")).isEqualTo(404);

@@ -63,7 +63,7 @@ class ConversionReviewsTest {
     }
 
     @Test
-    void whateverIsSentIsAnsweredOrRefused() {
+    void everyRequestIsAnsweredOrRefused() {
         var random = new Random(7);
         int refused = 0;
         int failed = 0;

@@ -103,7 +103,7 @@ class ConversionTest {
     }
 
     @Test
-    void whatSomebodyElseWroteIntoTheAnnotationCountsAsNothing() {
+    void foreignContentOfTheAnnotationIsIgnored() {
         for (String text : new String[] {"garbage", "{'v2': 3}", "{'v2': {'spec': {'replicas': 'many'}}}"}) {
             var old = website("v1", ", spec: {size: 2}");
             var annotations = new JsonObject();

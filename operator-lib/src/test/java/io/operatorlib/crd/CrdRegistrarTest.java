@@ -134,7 +134,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void whoOnlyChecksWritesNothing() throws Exception {
+    void theCheckPolicyWritesNothing() throws Exception {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
         api.reply(200, old.toString()).reply(404, NOT_THERE);
         var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
@@ -145,7 +145,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void whoMayNotWriteGoesOnWithADefinitionThatDiffers() throws Exception {
+    void anOperatorWithoutWritePermissionContinuesWithACrdThatDiffers() throws Exception {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
         api.reply(200, old.toString()).reply(201, "{\"status\":{\"allowed\":false}}");
         registrar.register(crd);
@@ -154,7 +154,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void namesThatAreTakenAreSaidPlainly() {
+    void namesThatAreTakenAreReportedClearly() {
         api.reply(404, NOT_THERE).reply(201, live("False", "False"));
 
         assertThatThrownBy(() -> registrar.register(crd))
@@ -163,7 +163,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void aRefusalIsSaidPlainly() {
+    void aRefusalIsReportedClearly() {
         api.reply(404, NOT_THERE)
                 .reply(422, "{\"kind\":\"Status\",\"code\":422,\"reason\":\"Invalid\",\"message\":\"no such rule\"}");
 
@@ -173,7 +173,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void whoMayNotWriteGoesOnWhereTheKindIsServed() throws Exception {
+    void anOperatorWithoutWritePermissionContinuesIfTheKindIsServed() throws Exception {
         api.reply(403, FORBIDDEN).reply(200, "{\"resources\":[{\"name\":\"things\"},{\"name\":\"things/status\"}]}");
         registrar.register(crd);
 
@@ -181,7 +181,7 @@ class CrdRegistrarTest {
     }
 
     @Test
-    void whoMayNotWriteIsToldWhatToDoWhereTheKindIsNotServed() {
+    void anOperatorWithoutWritePermissionReportsWhatToDoIfTheKindIsNotServed() {
         api.reply(403, FORBIDDEN).reply(404, "404 page not found").reply(403, FORBIDDEN);
 
         assertThatThrownBy(() -> registrar.register(crd))

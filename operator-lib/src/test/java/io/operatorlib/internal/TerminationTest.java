@@ -13,7 +13,7 @@ class TerminationTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
-    void whoWaitsCanBeInterrupted() throws InterruptedException {
+    void aWaitingThreadCanBeInterrupted() throws InterruptedException {
         try (var termination = Termination.watch(PATIENCE)) {
             var waiting = new CountDownLatch(1);
             var interrupted = new AtomicBoolean();

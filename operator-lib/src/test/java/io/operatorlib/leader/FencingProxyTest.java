@@ -113,7 +113,7 @@ class FencingProxyTest {
     }
 
     @Test
-    void whoCameInUnderAnotherConditionHasToLeave() throws IOException {
+    void aConnectionThatWasAcceptedUnderAnotherConditionIsClosed() throws IOException {
         proxy.forwardAll();
         try (var client = connect()) {
             assertThat(asked(client)).isEqualTo('x');

@@ -16,7 +16,7 @@ class CompressedTextTest {
     }
 
     @Test
-    void aTextComesBackAsItWasWhateverItsLength() {
+    void aTextOfAnyLengthComesBackUnchanged() {
         for (int entries : new int[] {0, 1, 10, 50, 100, 5_000}) {
             String text = object(entries);
             assertThat(CompressedText.of(text).text()).isEqualTo(text);

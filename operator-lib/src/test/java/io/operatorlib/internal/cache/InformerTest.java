@@ -35,7 +35,7 @@ class InformerTest {
     }
 
     @Test
-    void t10_whatHappensWhileTheWatchIsDownAndForgottenIsAllTold() {
+    void t10_allChangesWhileTheWatchIsDownAndExpiredReachTheHandlers() {
         for (int i = 0; i < 50; i++) {
             cluster.put("old" + i, "1");
         }
@@ -77,7 +77,7 @@ class InformerTest {
     }
 
     @Test
-    void t12_aHandlerThatThrowsAtOneObjectKeepsNobodyElseFromBeingTold() {
+    void t12_aHandlerThatThrowsAtOneObjectPreventsNoOtherNotification() {
         var others = new ArrayList<String>();
         cluster.put("bad", "1");
         cluster.put("good", "1");
@@ -114,7 +114,7 @@ class InformerTest {
     }
 
     @Test
-    void t25_syncedIsSaidOnlyAfterTheHandlersHaveRun() {
+    void t25_syncedIsReportedOnlyAfterTheHandlersHaveRun() {
         var syncedWhenTold = new ArrayList<Boolean>();
         cluster.put("a", "1");
         var made = new Informer[1];
@@ -126,7 +126,7 @@ class InformerTest {
     }
 
     @Test
-    void t22_whoIsToldKnowsAtEachStepWhatIsInTheStore() {
+    void t22_aHandlerKnowsAtEachStepWhatIsInTheStore() {
         var view = new TreeMap<String, String>();
         var made = new Informer[1];
         var random = new java.util.Random(3);
@@ -163,7 +163,7 @@ class InformerTest {
     }
 
     @Test
-    void healthNamesTheProblemWhileThereIsOneAndIsWellAfterwards() {
+    void healthNamesTheProblemWhileThereIsOneAndRecoversAfterwards() {
         cluster.listReplies.add(ApiResponse.of(403, FakeCluster.status(403, "Forbidden")));
         var seen = new ArrayList<InformerHealth>();
         cluster.put("a", "1");
@@ -242,7 +242,7 @@ class InformerTest {
     }
 
     @Test
-    void t11_whatIsDeletedLeavesNoGhostWhateverTheProjectionDoesWithIt() {
+    void t11_aDeletedObjectLeavesTheStoreWithAnyProjection() {
         Projection refusing = json -> {
             if (Json.text(json, "value").equals("bad")) {
                 throw new IllegalStateException("cannot be projected");

@@ -133,7 +133,7 @@ class InformerWatchTest {
     }
 
     @Test
-    void t20_aServerThatCameBackWithAnOlderStateIsListedAndDeletesAreTold() {
+    void t20_aServerThatCameBackWithAnOlderStateIsListedAndDeletesAreReported() {
         cluster.put("a", "1");
         cluster.put("b", "1");
         cluster.then(changes::clear);
@@ -174,7 +174,7 @@ class InformerWatchTest {
     }
 
     @Test
-    void t21_afterAStreamThatHasLastedItsTimeNobodyIsAskedAnything() {
+    void t21_afterAStreamThatHasLastedItsTimeTheServerIsNotAskedForItsVersion() {
         cluster.put("a", "1");
         letTheStreamLast(Duration.ZERO);
         cluster.thenEnd();

@@ -66,7 +66,7 @@ class StoreTest {
     }
 
     @Test
-    void ofWhoManagesAnObjectsFieldsOnlyWhoAppliedIsKept() {
+    void onlyTheManagedFieldsOfAppliesAreKept() {
         var read = store.read(Json.parse("{\"metadata\":{\"name\":\"a\",\"managedFields\":["
                         + "{\"manager\":\"user\",\"operation\":\"Update\",\"fieldsV1\":{\"f:spec\":{}}},"
                         + "{\"manager\":\"we\",\"operation\":\"Apply\",\"fieldsV1\":{\"f:data\":{}}}]}}"))
@@ -78,7 +78,7 @@ class StoreTest {
     }
 
     @Test
-    void t27_whoChangesATreeChangesNothingInTheStore() {
+    void t27_aReaderThatChangesATreeChangesNothingInTheStore() {
         put(object("a", "1", "x"));
         var key = new ResourceKey("ns", "a");
         store.get(key).orElseThrow().json().addProperty("mine", true);

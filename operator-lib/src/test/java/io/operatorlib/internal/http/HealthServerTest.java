@@ -79,7 +79,7 @@ class HealthServerTest {
     }
 
     @Test
-    void repliesAreSentWithoutDelayUnlessSomebodyHasSaidOtherwise() {
+    void repliesAreSentWithoutDelayUnlessConfiguredOtherwise() {
         String before = System.getProperty(HealthServer.NO_DELAY);
         try {
             System.clearProperty(HealthServer.NO_DELAY);
@@ -127,7 +127,7 @@ class HealthServerTest {
     }
 
     @Test
-    void aResourceIsExplainedToWhoAsksFromHere() throws Exception {
+    void aResourceIsExplainedToALocalClient() throws Exception {
         assertThat(ask("GET", "/debug/objects/greetings/default/hello").body()).isEqualTo("explained default/hello\n");
         assertThat(ask("GET", "/debug/objects/greetings/hello").body())
                 .as("of a kind without namespaces")
@@ -167,7 +167,7 @@ class HealthServerTest {
     /** 127.0.0.2 stands for the address of the pod, 127.0.0.3 for another client. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aPortForwardReachesAPodThatListensOnItsOwnAddressAndNobodyElseReadsExplanations() throws Exception {
+    void aPortForwardReachesAPodThatListensOnItsOwnAddressAndNoOtherClientReadsExplanations() throws Exception {
         var pod = new InetSocketAddress("127.0.0.2", 0);
         var loopback = Optional.of(InetAddresses.forString("127.0.0.1"));
         try (var both = HealthServer.start(pod, loopback, operator, () -> "")) {

@@ -113,7 +113,7 @@ class WebhookServerTest {
     }
 
     @Test
-    void withoutACertificateNobodyConnects() {
+    void withoutACertificateNoClientConnects() {
         assertThatThrownBy(() -> send("POST", "/convert", bytes("1"))).isInstanceOf(IOException.class);
     }
 
@@ -138,7 +138,7 @@ class WebhookServerTest {
     }
 
     @Test
-    void aRequestThatArrivesTooSlowlyIsToldToComeAgain() throws Exception {
+    void aRequestThatArrivesTooSlowlyIsAskedToRetry() throws Exception {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var slow =
                 WebhookServer.start(any, Map.of("/convert", WebhookServerTest::answer), Duration.ofMillis(50))) {
@@ -147,7 +147,7 @@ class WebhookServerTest {
     }
 
     @Test
-    void aRequestThatWaitsForMemoryIsToldToComeAgainAndTheNextOneIsAnswered() throws Exception {
+    void aRequestThatWaitsForMemoryIsAskedToRetryAndTheNextOneIsAnswered() throws Exception {
         var entered = new CountDownLatch(1);
         var leave = new CountDownLatch(1);
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -44,7 +44,7 @@ class FingerprintTest {
     }
 
     @Test
-    void theStatusTheVersionAndWhoManagesTheFieldsAreNoDifference() {
+    void theStatusTheVersionAndTheManagedFieldsAreNoDifference() {
         String object = "{\"metadata\":{\"name\":\"a\",\"labels\":{\"x\":\"y\"}},\"spec\":{\"resourceVersion\":\"1\"}}";
         assertThat(withoutStatus(
                         "{\"status\":{\"a\":1},\"spec\":{\"resourceVersion\":\"1\"},\"metadata\":{\"name\":\"a\","

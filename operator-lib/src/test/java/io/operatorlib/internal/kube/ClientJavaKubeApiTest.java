@@ -162,7 +162,7 @@ class ClientJavaKubeApiTest {
     }
 
     @Test
-    void whoIsInterruptedWhileItWaitsGoesOnAtOnceWithItsFlagSet() throws Exception {
+    void aThreadThatIsInterruptedWhileItWaitsContinuesAtOnceWithItsFlagSet() throws Exception {
         answer = this::hang;
         var interrupted = new LinkedBlockingQueue<Boolean>();
         var waiting = new Thread(() -> {
@@ -259,7 +259,7 @@ class ClientJavaKubeApiTest {
     }
 
     @Test
-    void t15_noThreadOfTheDoorKeepsTheProgramAlive() {
+    void t15_noThreadOfTheClientKeepsTheProgramAlive() {
         api.send(get("/x")).close();
 
         assertThat(Thread.getAllStackTraces().keySet())
@@ -270,7 +270,7 @@ class ClientJavaKubeApiTest {
     }
 
     @Test
-    void aKubeconfigThatIsNotThereIsSaidPlainly(@TempDir Path folder) {
+    void aMissingKubeconfigIsReportedClearly(@TempDir Path folder) {
         assertThatThrownBy(() -> ClientJavaKubeApi.fromKubeconfig(folder.resolve("none")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("none");

@@ -82,7 +82,7 @@ class KubeClientTest {
     }
 
     @Test
-    void aRefusalThatIsNoStatusIsToldAsItIs() {
+    void aRefusalThatIsNoStatusIsReportedAsItIs() {
         var refusal = ApiException.of(
                 ApiRequest.of(Method.GET, "/x"), 503, Map.of("retry-after", "7"), "<html>" + "x".repeat(5000));
 
@@ -220,7 +220,7 @@ class KubeClientTest {
     }
 
     @Test
-    void aListThatExpiredIsToldAsSuch() {
+    void aListThatExpiredIsReportedAsSuch() {
         api.reply(200, "{\"metadata\":{\"resourceVersion\":\"9\",\"continue\":\"more\"},\"items\":[]}")
                 .reply(410, "{\"kind\":\"Status\",\"code\":410,\"reason\":\"Expired\"}");
 

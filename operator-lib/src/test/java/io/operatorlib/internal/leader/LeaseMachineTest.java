@@ -72,7 +72,7 @@ class LeaseMachineTest {
                 "{'leaseDurationSeconds':3600}",
                 "{'renewTime':'2030-01-01T12:00:00.000000Z'}"
             })
-    void aLeaseThatIsNobodysIsClaimedAtOnce(String spec) {
+    void aLeaseWithoutAHolderIsClaimedAtOnce(String spec) {
         var machine = begin().seen(lease(3, spec), seconds(100));
         assertThat(machine.decide(seconds(100), NOON)).isInstanceOfSatisfying(Write.class, write -> {
             assertThat(write.lease().holder()).isEqualTo("me");
@@ -93,7 +93,7 @@ class LeaseMachineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"2030-01-01T11:00:00.000000Z", "2030-01-01T13:00:00.000000Z", "1970-01-01T00:00:00.000000Z"})
-    void aHeldLeaseIsClaimedWhenItsOwnDurationHasPassedHereWhateverTheClocksSay(String renewed) {
+    void aHeldLeaseIsClaimedWhenItsOwnDurationHasPassedLocallyDespiteClockSkew(String renewed) {
         long seen = seconds(50);
         var machine = begin().seen(heldByOther(3, 30, renewed), seen);
         assertThat(machine.decide(seen + seconds(29.999), NOON)).isEqualTo(new Rest(seen + seconds(30)));
@@ -197,7 +197,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLapsedLeaseThatNobodyTookIsClaimedAnewUnderALaterTerm() {
+    void aLapsedLeaseThatNoCandidateTookIsClaimedAgainUnderALaterTerm() {
         var machine = leading(0).lapsed(seconds(9));
         assertThat(machine.validUntil()).isEmpty();
         assertThat(machine.decide(seconds(9), NOON))

@@ -10,7 +10,7 @@ class WaitingWorkersTest {
     private final WaitingWorkers takers = new WaitingWorkers();
 
     @Test
-    void whoLooksAtTheClockFirstIsCalledLast() {
+    void theWorkerWithTheEarliestTimeoutIsCalledLast() {
         var first = scheduler.gate();
         var second = scheduler.gate();
         var third = scheduler.gate();
@@ -27,7 +27,7 @@ class WaitingWorkersTest {
     }
 
     @Test
-    void whoHasLeftIsNotCalled() {
+    void aWorkerThatHasLeftIsNotCalled() {
         var here = scheduler.gate();
         var left = scheduler.gate();
         takers.add(here, 10);

@@ -133,7 +133,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void aLazyAddIsNotLostWhereWhoRunsSettlesTheKeyWithItsPendingRetry() throws InterruptedException {
+    void aLazyAddIsNotLostIfTheWorkerSettlesTheKeyWithItsPendingRetry() throws InterruptedException {
         queue.add("a");
         queue.take();
         queue.retry("a");
@@ -169,7 +169,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void whatIsWellAgainIsNotTriedAgainForItsFailures() throws InterruptedException {
+    void aKeyThatHasRecoveredIsNotRetriedForItsFailures() throws InterruptedException {
         queue.add("a");
         queue.retry("a", Duration.ofHours(1));
         queue.take();
@@ -179,7 +179,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void aChangeOvertakesWhatNobodyWaitsFor() throws InterruptedException {
+    void aChangeOvertakesKeysOfLowPriority() throws InterruptedException {
         queue.add("old", Priority.LOW);
         queue.add("older", Priority.LOW);
         queue.addUnlessFailing("echo");
@@ -250,7 +250,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void afterTheShutDownNobodyIsGivenAnything() throws InterruptedException {
+    void afterTheShutDownNoWorkerGetsAKey() throws InterruptedException {
         queue.add("a");
         queue.addAfter("b", Duration.ofSeconds(1));
         queue.shutDown();
@@ -266,11 +266,11 @@ class WorkQueueTest {
         Set<Integer> held = ConcurrentHashMap.newKeySet();
         var clashes = new AtomicInteger();
         // a version written before an add must be seen by a take that begins after it
-        var wished = new AtomicIntegerArray(KEYS);
+        var requested = new AtomicIntegerArray(KEYS);
         var served = new AtomicIntegerArray(KEYS);
         List<Scheduler.Task> takers = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
-            takers.add(real.fork("taker-" + i, () -> takeAll(shared, held, clashes, wished, served)));
+            takers.add(real.fork("taker-" + i, () -> takeAll(shared, held, clashes, requested, served)));
         }
         List<Scheduler.Task> adders = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
@@ -278,7 +278,7 @@ class WorkQueueTest {
             adders.add(real.fork("adder-" + i, () -> {
                 for (int n = first; n < ADDS; n += THREADS) {
                     int key = n % KEYS;
-                    wished.incrementAndGet(key);
+                    requested.incrementAndGet(key);
                     switch (n % 5) {
                         case 0 -> shared.addAfter(key, Duration.ofNanos(n));
                         case 1 -> shared.add(key, Priority.LOW);
@@ -296,7 +296,7 @@ class WorkQueueTest {
         while (lost > 0 && real.nanoTime() < end) {
             lost = 0;
             for (int key = 0; key < KEYS; key++) {
-                lost += served.get(key) < wished.get(key) ? 1 : 0;
+                lost += served.get(key) < requested.get(key) ? 1 : 0;
             }
         }
         assertThat(lost).isZero();
@@ -343,7 +343,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void whatATakerDoesNotComeForSinceHeIsInterruptedAnotherTakes() throws InterruptedException {
+    void anotherWorkerTakesTheKeyOfAnInterruptedWorker() throws InterruptedException {
         int keys = 1_000;
         var real = new RealScheduler();
         var shared = new WorkQueue<Integer>(real, Backoff.RECONCILE, QueueMetrics.NONE);
@@ -374,14 +374,14 @@ class WorkQueueTest {
             WorkQueue<Integer> queue,
             Set<Integer> held,
             AtomicInteger clashes,
-            AtomicIntegerArray wished,
+            AtomicIntegerArray requested,
             AtomicIntegerArray served) {
         try {
             for (var key = queue.take(); key.isPresent(); key = queue.take()) {
                 if (!held.add(key.get())) {
                     clashes.incrementAndGet();
                 }
-                served.set(key.get(), wished.get(key.get()));
+                served.set(key.get(), requested.get(key.get()));
                 held.remove(key.get());
                 queue.done(key.get());
             }

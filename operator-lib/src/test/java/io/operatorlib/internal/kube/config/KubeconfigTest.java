@@ -57,7 +57,7 @@ class KubeconfigTest {
     }
 
     @Test
-    void pathsStartAtTheFileThatContainsThemWhateverTheWorkingDirectoryIs() throws Exception {
+    void pathsStartAtTheFileThatContainsThemInAnyWorkingDirectory() throws Exception {
         String text = config(
                 "certificate-authority: pki/ca.crt",
                 "client-certificate: ../a.crt, client-key: /abs/a.key, exec: {command: ./get-token, "

@@ -154,7 +154,7 @@ class ApiServerHttpsTest {
     }
 
     @Test
-    void whoProvesNothingIsUnauthorizedButMaySeeHealthAndVersion() throws Exception {
+    void aClientWithoutValidCredentialsIsUnauthorizedButMaySeeHealthAndVersion() throws Exception {
         String nobody = https.kubeconfig("not-a-token");
         try (Response refused = send(nobody, "GET", "/api/v1/namespaces", "", "", "")) {
             assertThat(refused.code()).isEqualTo(401);
@@ -237,7 +237,7 @@ class ApiServerHttpsTest {
     }
 
     @Test
-    void givesTablesAndMetadataToWhoAsksForThem() throws Exception {
+    void givesTablesAndMetadataToAClientThatAsksForThem() throws Exception {
         configMap("one");
         String path = "/api/v1/namespaces/default/configmaps";
         JsonObject table = get(path, "application/json;as=Table;v=v1;g=meta.k8s.io");

@@ -63,7 +63,7 @@ final class KeyReconciler<S, T> {
                 context.managers,
                 context.applier(controller));
         var runner = new StepRunner<>(controller, context.codec, context.caches, writer);
-        this.executor = new PlanExecutor<>(controller, runner, writer, state.facts, scheduler);
+        this.executor = new PlanExecutor<>(controller, runner, writer, state.poller, scheduler);
         this.status = new StatusWriter<>(controller.kind(), context.codec, writer, scheduler);
     }
 
@@ -93,7 +93,7 @@ final class KeyReconciler<S, T> {
         attempt.begin("Observe");
         Optional<Snapshot<S, T>> snapshot;
         try {
-            snapshot = state.observer.observe(key, state.outcomes.of(key), state.facts::shown);
+            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown);
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
         }
@@ -101,7 +101,7 @@ final class KeyReconciler<S, T> {
             forget(key);
             return ReconcileResult.of(new End.Gone());
         }
-        state.facts.pace(snapshot.get().seen());
+        state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());
         return reconcile(attempt, snapshot.get());
     }
@@ -110,8 +110,7 @@ final class KeyReconciler<S, T> {
         if (from.seen().lastOutcome() instanceof Outcome.Failed failed
                 && failed.reason().equals(Failure.DEADLINE)) {
             // The attempt that took too long could not report this itself. If the report fails now, the plan is made
-            // all
-            // the same, and its outcome is reported.
+            // all the same, and its outcome is reported.
             var report = status.writeWithoutPlan(attempt, Optional.of(from.object()), failed);
             if (report == StatusWriter.Report.WRITTEN) {
                 return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);
@@ -233,7 +232,7 @@ final class KeyReconciler<S, T> {
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);
         context.events.forget(state.observer.primary(), key);
-        state.facts.forget(key);
+        state.poller.forget(key);
         state.gauges.forget(key);
     }
 }

@@ -35,7 +35,7 @@ class InformerTest {
     }
 
     @Test
-    void t10_whatHappensWhileTheWatchIsDownAndForgottenIsAllTold() {
+    void t10_allChangesWhileTheWatchIsDownAndExpiredReachTheHandlers() {
         for (int i = 0; i < 50; i++) {
             cluster.put("old" + i, "1");
         }
@@ -77,7 +77,7 @@ class InformerTest {
     }
 
     @Test
-    void t12_aHandlerThatThrowsAtOneObjectKeepsNobodyElseFromBeingTold() {
+    void t12_aHandlerThatThrowsAtOneObjectPreventsNoOtherNotification() {
         var others = new ArrayList<String>();
         cluster.put("bad", "1");
         cluster.put("good", "1");
@@ -114,7 +114,7 @@ class InformerTest {
     }
 
     @Test
-    void t25_syncedIsSaidOnlyAfterTheHandlersHaveRun() {
+    void t25_syncedIsReportedOnlyAfterTheHandlersHaveRun() {
         var syncedWhenTold = new ArrayList<Boolean>();
         cluster.put("a", "1");
         var made = new Informer[1];
@@ -126,7 +126,7 @@ class InformerTest {
     }
 
     @Test
-    void t22_whoIsToldKnowsAtEachStepWhatIsInTheStore() {
+    void t22_aHandlerKnowsAtEachStepWhatIsInTheStore() {
         var view = new TreeMap<String, String>();
         var made = new Informer[1];
         var random = new java.util.Random(3);
@@ -163,7 +163,7 @@ class InformerTest {
     }
 
     @Test
-    void healthNamesTheProblemWhileThereIsOneAndIsWellAfterwards() {
+    void healthNamesTheProblemWhileThereIsOneAndRecoversAfterwards() {
         cluster.listReplies.add(ApiResponse.of(403, FakeCluster.status(403, "Forbidden")));
         var seen = new ArrayList<InformerHealth>();
         cluster.put("a", "1");
@@ -172,9 +172,9 @@ class InformerTest {
         cluster.then(() -> seen.add(made[0].health()));
         made[0].run();
 
-        assertThat(seen.get(0).well()).isFalse();
+        assertThat(seen.get(0).healthy()).isFalse();
         assertThat(seen.get(0).problem()).contains("403", "Forbidden");
-        assertThat(seen.get(1).well()).isTrue();
+        assertThat(seen.get(1).healthy()).isTrue();
         assertThat(seen.get(1).problem()).isEmpty();
     }
 
@@ -222,7 +222,7 @@ class InformerTest {
         cluster.sentBeforeTheEnd = 1;
         informer.run();
 
-        assertThat(cluster.initial).hasSize(FruitlessStreams.MOST);
+        assertThat(cluster.initial).hasSize(Informer.MAX_EMPTY_STREAMS);
         assertThat(cluster.lists()).isEqualTo(1);
         assertThat(fixture.events()).containsExactly("a added", "b added");
     }
@@ -242,7 +242,7 @@ class InformerTest {
     }
 
     @Test
-    void t11_whatIsDeletedLeavesNoGhostWhateverTheProjectionDoesWithIt() {
+    void t11_aDeletedObjectLeavesTheStoreWithAnyProjection() {
         Projection refusing = json -> {
             if (Json.text(json, "value").equals("bad")) {
                 throw new IllegalStateException("cannot be projected");

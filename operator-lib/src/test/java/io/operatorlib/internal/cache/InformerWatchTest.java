@@ -112,7 +112,7 @@ class InformerWatchTest {
     @Test
     void t29_streamsThatEndAtOnceWithoutAWordMeanANewListInTheEnd() {
         cluster.put("a", "1");
-        for (int i = 0; i < FruitlessStreams.MOST; i++) {
+        for (int i = 0; i < Informer.MAX_EMPTY_STREAMS; i++) {
             cluster.thenEnd();
         }
         informer.run();
@@ -133,7 +133,7 @@ class InformerWatchTest {
     }
 
     @Test
-    void t20_aServerThatCameBackWithAnOlderStateIsListedAndDeletesAreTold() {
+    void t20_aServerThatCameBackWithAnOlderStateIsListedAndDeletesAreReported() {
         cluster.put("a", "1");
         cluster.put("b", "1");
         cluster.then(changes::clear);
@@ -174,7 +174,7 @@ class InformerWatchTest {
     }
 
     @Test
-    void t21_afterAStreamThatHasLastedItsTimeNobodyIsAskedAnything() {
+    void t21_afterAStreamThatHasLastedItsTimeTheServerIsNotAskedForItsVersion() {
         cluster.put("a", "1");
         letTheStreamLast(Duration.ZERO);
         cluster.thenEnd();

@@ -43,6 +43,13 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
 
+    <!-- for package-private values only: users need it neither to compile nor to run -->
+    <dependency>
+      <groupId>org.immutables</groupId>
+      <artifactId>value-annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
+
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.immutables.value.Value;
 
 /**
  * Runs {@linkplain ChaosScenario scenarios} with injected faults: systematically, one fault in each run, or at random,
@@ -55,31 +55,53 @@ public final class Chaos {
     /** Longer than any test takes. */
     private static final Duration FOREVER = Duration.ofDays(1);
 
-    private final int seeds;
-    private int faults = 8;
-    private int edits = 3;
-    private Duration over = Duration.ofMinutes(30);
-    private int every = 1;
-    private boolean fresh;
-    private boolean overtaking;
-    private Path folder = Path.of("target", "chaos");
+    private final ImmutableSettings settings;
 
-    private Chaos(int seeds) {
-        this.seeds = seeds;
+    /** The configured values. */
+    @Value.Immutable(builder = false)
+    @Value.Style(jdkOnly = true)
+    abstract static class Settings {
+        @Value.Parameter
+        abstract int seeds();
+
+        @Value.Default
+        int faults() {
+            return 8;
+        }
+
+        @Value.Default
+        int edits() {
+            return 3;
+        }
+
+        @Value.Default
+        Duration over() {
+            return Duration.ofMinutes(30);
+        }
+
+        @Value.Default
+        int every() {
+            return 1;
+        }
+
+        @Value.Default
+        boolean freshStarts() {
+            return false;
+        }
+
+        @Value.Default
+        boolean overtakingEdits() {
+            return false;
+        }
+
+        @Value.Default
+        Path folder() {
+            return Path.of("target", "chaos");
+        }
     }
 
-    /** A copy with a changed setting. */
-    private Chaos with(Consumer<Chaos> change) {
-        var copy = new Chaos(seeds);
-        copy.faults = faults;
-        copy.edits = edits;
-        copy.over = over;
-        copy.every = every;
-        copy.fresh = fresh;
-        copy.overtaking = overtaking;
-        copy.folder = folder;
-        change.accept(copy);
-        return copy;
+    private Chaos(ImmutableSettings settings) {
+        this.settings = settings;
     }
 
     /**
@@ -88,42 +110,42 @@ public final class Chaos {
      * @param seeds the number of random runs of {@link #play(ChaosScenario)}
      */
     public static Chaos of(int seeds) {
-        return new Chaos(seeds);
+        return new Chaos(ImmutableSettings.of(seeds));
     }
 
     /** Sets the number of faults in each random run. */
     public Chaos faults(int count) {
-        return with(copy -> copy.faults = count);
+        return new Chaos(settings.withFaults(count));
     }
 
     /** Sets the number of user edits in each random run. */
     public Chaos edits(int count) {
-        return with(copy -> copy.edits = count);
+        return new Chaos(settings.withEdits(count));
     }
 
     /** Sets the virtual time over which the faults and edits of a random run are spread. */
     public Chaos over(Duration time) {
-        return with(copy -> copy.over = time);
+        return new Chaos(settings.withOver(time));
     }
 
     /** Makes the systematic checks use every n-th write, event or combination of edits only, for runs that take long. */
     public Chaos every(int moments) {
-        return with(copy -> copy.every = moments);
+        return new Chaos(settings.withEvery(moments));
     }
 
     /** Makes {@link #play(ChaosScenario)} compare each final state with a {@linkplain #freshStarts fresh start}, too. */
     public Chaos withFreshStarts() {
-        return with(copy -> copy.fresh = true);
+        return new Chaos(settings.withFreshStarts(true));
     }
 
     /** Makes half of the edits in {@link #play(ChaosScenario)} follow within milliseconds, some with late watch events. */
     public Chaos withOvertakingEdits() {
-        return with(copy -> copy.overtaking = true);
+        return new Chaos(settings.withOvertakingEdits(true));
     }
 
     /** Sets the folder for the schedules and timelines of failures. The default is {@code target/chaos}. */
     public Chaos into(Path place) {
-        return with(copy -> copy.folder = place);
+        return new Chaos(settings.withFolder(place));
     }
 
     /**
@@ -131,7 +153,7 @@ public final class Chaos {
      * run a user makes each edit once. The operator must reach the same state as without faults, and create as many objects.
      */
     public FaultReport crashPoints(ChaosScenario<?> scenario) {
-        return CrashPoints.of(scenario.name(), 1, every, edits(scenario));
+        return CrashPoints.of(scenario.name(), 1, settings.every(), edits(scenario));
     }
 
     /**
@@ -150,7 +172,7 @@ public final class Chaos {
      * reach the same state as without faults, and create as many objects.
      */
     public FaultReport missedEvents(ChaosScenario<?> scenario) {
-        return MissedEvents.of(scenario.name(), 1, every, edits(scenario));
+        return MissedEvents.of(scenario.name(), 1, settings.every(), edits(scenario));
     }
 
     /**
@@ -202,7 +224,7 @@ public final class Chaos {
                 .map(List::of)
                 .orElseGet(schedules);
         var runs = IntStream.range(0, all.size())
-                .filter(i -> i % every == 0)
+                .filter(i -> i % settings.every() == 0)
                 .mapToObj(i -> new Run(EditSchedules.SEED, all.get(i)));
         return playAll(check, runs.toList());
     }
@@ -214,8 +236,9 @@ public final class Chaos {
      */
     public ChaosReport play(ChaosScenario<?> scenario) {
         // edits can overtake each other in CONVERGED runs, too, so these are no reference for overtaking edits
-        var timings = new ArrayList<>(overtaking ? List.of(Timing.SETTLED) : List.of(Timing.CONVERGED, Timing.SETTLED));
-        if (fresh) {
+        var timings = new ArrayList<>(
+                settings.overtakingEdits() ? List.of(Timing.SETTLED) : List.of(Timing.CONVERGED, Timing.SETTLED));
+        if (settings.freshStarts()) {
             timings.add(Timing.BEFORE_START);
         }
         var replayed = replayedSeed(scenario.name());
@@ -259,7 +282,7 @@ public final class Chaos {
         workers.forEach(Chaos::join);
         for (var one : played.values()) {
             if (one.result().failure().isPresent()) {
-                throw ChaosFailure.of(check, one, folder);
+                throw ChaosFailure.of(check, one, settings.folder());
             }
         }
         return report(check.scenario(), List.copyOf(played.values()), Duration.ofNanos(scheduler.nanoTime() - began));
@@ -280,7 +303,7 @@ public final class Chaos {
 
     private List<Long> seedsOf(String name) {
         long first = Long.getLong(FIRST, 1);
-        long count = Long.getLong(SEEDS + "." + name, seeds);
+        long count = Long.getLong(SEEDS + "." + name, settings.seeds());
         return LongStream.range(first, first + count).boxed().toList();
     }
 
@@ -310,8 +333,9 @@ public final class Chaos {
         for (var fault : scenario.faults()) {
             names.addAll(Collections.nCopies(fault.kind() == Fault.Kind.OPERATOR ? OPERATOR_WEIGHT : 1, fault.name()));
         }
-        var drawn = Schedule.draw(seed, names, faults, scenario.editNames(), edits, over);
-        return overtaking ? drawn.overtaking(scenario.editNames()) : drawn;
+        var drawn =
+                Schedule.draw(seed, names, settings.faults(), scenario.editNames(), settings.edits(), settings.over());
+        return settings.overtakingEdits() ? drawn.overtaking(scenario.editNames()) : drawn;
     }
 
     private static ChaosReport report(ChaosScenario<?> scenario, List<Played> all, Duration realTime) {

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * A test scenario for {@link Chaos}: an operator, the objects that exist at first, the edits that users make, the faults
@@ -35,45 +36,61 @@ public final class ChaosScenario<W> {
     private static final Duration CONVERGED = Duration.ofMinutes(15);
 
     /** A condition with its name in reports. */
-    private record Named<T>(String name, T value) {}
+    record Named<T>(String name, T value) {}
 
-    private final String name;
-    private final Function<Sim, W> fixture;
-    private final Function<W, SimCluster> cluster;
-    private final List<String> leases = new ArrayList<>();
-    private final List<Fault.Act<W>> setup = new ArrayList<>();
-    private final List<Fault<W>> edits = new ArrayList<>();
-    private final List<Fault<W>> faults = new ArrayList<>();
-    private final List<Named<Predicate<W>>> invariants = new ArrayList<>();
-    private final List<Named<Predicate<W>>> expectations = new ArrayList<>();
-    private final List<String> ignoredEffects = new ArrayList<>();
-    private final List<Consumer<W>> cleanups = new ArrayList<>();
-    private Exclusions exclusions = Exclusions.NONE;
-    private Duration convergence = CONVERGED;
-    private Duration quiet = Duration.ofMinutes(10);
+    private final ImmutableParts<W> parts;
 
-    private ChaosScenario(String name, Function<Sim, W> fixture, Function<W, SimCluster> cluster) {
-        this.name = name;
-        this.fixture = fixture;
-        this.cluster = cluster;
+    /** What a scenario consists of. */
+    @Value.Immutable(builder = false)
+    @Value.Style(jdkOnly = true)
+    abstract static class Parts<W> {
+        @Value.Parameter
+        abstract String name();
+
+        @Value.Parameter
+        abstract Function<Sim, W> fixture();
+
+        @Value.Parameter
+        abstract Function<W, SimCluster> cluster();
+
+        abstract List<String> leases();
+
+        abstract List<Fault.Act<W>> setup();
+
+        abstract List<Fault<W>> edits();
+
+        abstract List<Fault<W>> faults();
+
+        abstract List<Named<Predicate<W>>> invariants();
+
+        abstract List<Named<Predicate<W>>> expectations();
+
+        abstract List<String> ignoredEffects();
+
+        abstract List<Consumer<W>> cleanups();
+
+        @Value.Default
+        Exclusions exclusions() {
+            return Exclusions.NONE;
+        }
+
+        @Value.Default
+        Duration convergence() {
+            return CONVERGED;
+        }
+
+        @Value.Default
+        Duration quiet() {
+            return Duration.ofMinutes(10);
+        }
     }
 
-    /** A copy to which something was added. */
-    private ChaosScenario<W> with(Consumer<ChaosScenario<W>> addition) {
-        var copy = new ChaosScenario<>(name, fixture, cluster);
-        copy.leases.addAll(leases);
-        copy.setup.addAll(setup);
-        copy.edits.addAll(edits);
-        copy.faults.addAll(faults);
-        copy.invariants.addAll(invariants);
-        copy.expectations.addAll(expectations);
-        copy.ignoredEffects.addAll(ignoredEffects);
-        copy.cleanups.addAll(cleanups);
-        copy.exclusions = exclusions;
-        copy.convergence = convergence;
-        copy.quiet = quiet;
-        addition.accept(copy);
-        return copy;
+    private ChaosScenario(ImmutableParts<W> parts) {
+        this.parts = parts;
+    }
+
+    private static <E> List<E> plus(List<E> list, E more) {
+        return Stream.concat(list.stream(), Stream.of(more)).toList();
     }
 
     /**
@@ -123,8 +140,8 @@ public final class ChaosScenario<W> {
      */
     public static <W> ChaosScenario<W> ofFixture(
             String name, Function<Sim, W> fixture, Function<W, SimCluster> cluster) {
-        return new ChaosScenario<>(name, fixture, cluster)
-                .with(copy -> copy.faults.addAll(BuiltInFaults.ofAnyOperator(cluster)));
+        return new ChaosScenario<>(
+                ImmutableParts.of(name, fixture, cluster).withFaults(BuiltInFaults.ofAnyOperator(cluster)));
     }
 
     /**
@@ -136,10 +153,9 @@ public final class ChaosScenario<W> {
      * @param lease the API path of the Lease
      */
     public ChaosScenario<W> leaderElection(String lease) {
-        return with(copy -> {
-            copy.leases.add(lease);
-            copy.faults.addAll(BuiltInFaults.ofElected(cluster, lease));
-        });
+        var faults = new ArrayList<>(parts.faults());
+        faults.addAll(BuiltInFaults.ofElected(parts.cluster(), lease));
+        return new ChaosScenario<>(parts.withLeases(plus(parts.leases(), lease)).withFaults(faults));
     }
 
     /**
@@ -150,7 +166,7 @@ public final class ChaosScenario<W> {
     public ChaosScenario<W> given(String manifest) {
         JsonObject object = JsonParser.parseString(manifest).getAsJsonObject();
         return setup((sim, world, choice) -> {
-            var place = cluster.apply(world);
+            var place = cluster(world);
             sim.eventually(SERVED, "served: " + object.get("kind"), () -> serves(place, object));
             place.create(object);
         });
@@ -165,7 +181,7 @@ public final class ChaosScenario<W> {
 
     /** Does this at the beginning of each run, after what was declared before. */
     public ChaosScenario<W> setup(Fault.Act<W> action) {
-        return with(copy -> copy.setup.add(action));
+        return new ChaosScenario<>(parts.withSetup(plus(parts.setup(), action)));
     }
 
     /**
@@ -174,7 +190,7 @@ public final class ChaosScenario<W> {
      * @param what the edit's name in reports and schedules
      */
     public ChaosScenario<W> edit(String what, Consumer<W> edit) {
-        return with(copy -> copy.edits.add(asFault(what, edit)));
+        return new ChaosScenario<>(parts.withEdits(plus(parts.edits(), asFault(what, edit))));
     }
 
     /**
@@ -184,7 +200,8 @@ public final class ChaosScenario<W> {
      * @param what the edit's name in reports and schedules
      */
     public ChaosScenario<W> destructiveEdit(String what, Consumer<W> edit) {
-        return with(copy -> copy.edits.add(ChaosScenario.<W>asFault(what, edit).destructive()));
+        return new ChaosScenario<>(parts.withEdits(
+                plus(parts.edits(), ChaosScenario.<W>asFault(what, edit).destructive())));
     }
 
     private static <W> Fault<W> asFault(String what, Consumer<W> edit) {
@@ -199,12 +216,12 @@ public final class ChaosScenario<W> {
      * @param mergePatch a JSON merge patch
      */
     public ChaosScenario<W> patch(String what, String path, String mergePatch) {
-        return edit(what, world -> cluster.apply(world).patch(path, mergePatch));
+        return edit(what, world -> cluster(world).patch(path, mergePatch));
     }
 
     /** A fault that can occur besides those that every scenario has. */
     public ChaosScenario<W> fault(Fault<W> fault) {
-        return with(copy -> copy.faults.add(fault));
+        return new ChaosScenario<>(parts.withFaults(plus(parts.faults(), fault)));
     }
 
     /**
@@ -214,7 +231,7 @@ public final class ChaosScenario<W> {
      * @param holds reads the fixture; it must not send requests through the simulated network
      */
     public ChaosScenario<W> invariant(String what, Predicate<W> holds) {
-        return with(copy -> copy.invariants.add(new Named<>(what, holds)));
+        return new ChaosScenario<>(parts.withInvariants(plus(parts.invariants(), new Named<>(what, holds))));
     }
 
     /**
@@ -224,7 +241,7 @@ public final class ChaosScenario<W> {
      * @param holds reads the fixture; it must not send requests through the simulated network
      */
     public ChaosScenario<W> eventually(String what, Predicate<W> holds) {
-        return with(copy -> copy.expectations.add(new Named<>(what, holds)));
+        return new ChaosScenario<>(parts.withExpectations(plus(parts.expectations(), new Named<>(what, holds))));
     }
 
     /** Sets the virtual time in which the expectations must become true, for slow changes. The default is 15 minutes. */
@@ -232,7 +249,7 @@ public final class ChaosScenario<W> {
         if (time.isNegative() || time.isZero()) {
             throw new IllegalArgumentException("convergesWithin needs a positive time, not " + time);
         }
-        return with(copy -> copy.convergence = time);
+        return new ChaosScenario<>(parts.withConvergence(time));
     }
 
     /**
@@ -243,7 +260,7 @@ public final class ChaosScenario<W> {
         if (time.isNegative() || time.isZero()) {
             throw new IllegalArgumentException("quietFor needs a positive time, not " + time);
         }
-        return with(copy -> copy.quiet = time);
+        return new ChaosScenario<>(parts.withQuiet(time));
     }
 
     /**
@@ -252,7 +269,7 @@ public final class ChaosScenario<W> {
      * @param pattern an effect as reports name it, such as {@code "send heartbeat *"}; {@code *} is any text
      */
     public ChaosScenario<W> ignoreEffects(String pattern) {
-        return with(copy -> copy.ignoredEffects.add(pattern));
+        return new ChaosScenario<>(parts.withIgnoredEffects(plus(parts.ignoredEffects(), pattern)));
     }
 
     /**
@@ -263,7 +280,7 @@ public final class ChaosScenario<W> {
      * @param path the field as reports name it, such as {@code "status.history"}; {@code *} is any text
      */
     public ChaosScenario<W> ignoreField(String resource, String path) {
-        return with(copy -> copy.exclusions = exclusions.withField(resource, path));
+        return new ChaosScenario<>(parts.withExclusions(parts.exclusions().withField(resource, path)));
     }
 
     /**
@@ -274,96 +291,98 @@ public final class ChaosScenario<W> {
      * @param name their name without the namespace; {@code *} is any text
      */
     public ChaosScenario<W> ignoreObjects(String resource, String name) {
-        return with(copy -> copy.exclusions = exclusions.withObjects(resource, name));
+        return new ChaosScenario<>(parts.withExclusions(parts.exclusions().withObjects(resource, name)));
     }
 
     /** Releases what the fixture holds outside the simulation, such as a server, after each run, even a failed one. */
     public ChaosScenario<W> cleanup(Consumer<W> action) {
-        return with(copy -> copy.cleanups.add(action));
+        return new ChaosScenario<>(parts.withCleanups(plus(parts.cleanups(), action)));
     }
 
     /** The scenario's name. */
     @Override
     public String toString() {
-        return name;
+        return parts.name();
     }
 
     String name() {
-        return name;
+        return parts.name();
     }
 
     /** Builds the fixture of one run, and everything that watches it. */
     W begin(Sim sim) {
-        ignoredEffects.forEach(sim::ignoreEffects);
-        W world = fixture.apply(sim);
-        leases.forEach(lease -> FencingCheck.in(sim, cluster.apply(world), lease));
-        invariants.forEach(invariant -> sim.always(invariant.name(), () -> {
-            if (!invariant.value().test(world)) {
-                throw new AssertionError();
-            }
-        }));
+        parts.ignoredEffects().forEach(sim::ignoreEffects);
+        W world = parts.fixture().apply(sim);
+        parts.leases().forEach(lease -> FencingCheck.in(sim, parts.cluster().apply(world), lease));
+        parts.invariants()
+                .forEach(invariant -> sim.always(invariant.name(), () -> {
+                    if (!invariant.value().test(world)) {
+                        throw new AssertionError();
+                    }
+                }));
         return world;
     }
 
     void end(W world) {
-        cleanups.forEach(action -> action.accept(world));
+        parts.cleanups().forEach(action -> action.accept(world));
     }
 
     boolean hasPeriodicWork() {
-        return !ignoredEffects.isEmpty();
+        return !parts.ignoredEffects().isEmpty();
     }
 
     Exclusions exclusions() {
-        return exclusions;
+        return parts.exclusions();
     }
 
     Duration quiet() {
-        return quiet;
+        return parts.quiet();
     }
 
     Duration convergence() {
-        return convergence;
+        return parts.convergence();
     }
 
     SimCluster cluster(W world) {
-        return cluster.apply(world);
+        return parts.cluster().apply(world);
     }
 
     List<Fault.Act<W>> setup() {
-        return List.copyOf(setup);
+        return parts.setup();
     }
 
     List<Fault<W>> faults() {
-        return List.copyOf(faults);
+        return parts.faults();
     }
 
     List<String> editNames() {
-        return edits.stream().map(Fault::name).toList();
+        return parts.edits().stream().map(Fault::name).toList();
     }
 
     /** The names of all expectations. */
     String expected() {
-        return expectations.stream().map(Named::name).collect(Collectors.joining("; "));
+        return parts.expectations().stream().map(Named::name).collect(Collectors.joining("; "));
     }
 
     /** The names of the expectations that are not true now. */
     List<String> unmet(W world) {
-        return expectations.stream()
+        return parts.expectations().stream()
                 .filter(expectation -> !expectation.value().test(world))
                 .map(Named::name)
                 .toList();
     }
 
     boolean isAsExpected(W world) {
-        return expectations.stream().allMatch(expectation -> expectation.value().test(world));
+        return parts.expectations().stream()
+                .allMatch(expectation -> expectation.value().test(world));
     }
 
     /** Everything that a schedule can name: the faults, and the edits in the form of faults. */
     Map<String, Fault<W>> faultsAndEdits() {
         var all = new LinkedHashMap<String, Fault<W>>();
-        Stream.concat(faults.stream(), edits.stream()).forEach(fault -> {
+        Stream.concat(parts.faults().stream(), parts.edits().stream()).forEach(fault -> {
             if (all.put(fault.name(), fault) != null) {
-                throw new IllegalArgumentException("scenario " + name + " has two faults or edits named \""
+                throw new IllegalArgumentException("scenario " + parts.name() + " has two faults or edits named \""
                         + fault.name() + "\"; give each a name of its own");
             }
         });

@@ -33,7 +33,7 @@ class DeadThreadsTest {
                 "operator",
                 "informer-greetings",
                 "supervisor-greeting",
-                "facts-greeting",
+                "poller-greeting",
                 "lease-greeter",
                 "conversion",
                 "events-greetings"

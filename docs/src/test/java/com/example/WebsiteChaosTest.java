@@ -14,7 +14,7 @@ class WebsiteChaosTest {
     private static final String WEB = "/apis/apps/v1/namespaces/default/deployments/hello-web";
 
     @ChaosTest
-    void whateverHappensTheTitleIsServed(Chaos chaos) {
+    void theTitleIsServedDespiteFaults(Chaos chaos) {
         var website = ChaosScenario.of(
                         "website", ports -> WebsiteOperator.operator().start(ports.environment()))
                 .given("""

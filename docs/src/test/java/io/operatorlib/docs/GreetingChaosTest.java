@@ -15,7 +15,7 @@ class GreetingChaosTest {
 
     // region chaos-test
     @ChaosTest
-    void whateverHappensTheGreetingIsOnItsPage(Chaos chaos) {
+    void theGreetingIsOnItsPageDespiteFaults(Chaos chaos) {
         var scenario = ChaosScenario.of(
                         "greeting", ports -> GreetingOperator.operator().start(ports.environment()))
                 .given("""

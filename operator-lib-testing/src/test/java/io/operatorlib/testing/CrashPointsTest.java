@@ -73,7 +73,7 @@ class CrashPointsTest {
     }
 
     @Test
-    void whoLosesHeartOnlyAfterTwoCrashesIsFoundByPairs() {
+    void aBugThatNeedsTwoCrashesIsFoundByPairs() {
         Scenario twiceShy = sim -> {
             var lives = new AtomicInteger();
             scenario(sim, ports -> {

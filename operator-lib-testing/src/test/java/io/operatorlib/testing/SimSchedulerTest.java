@@ -70,7 +70,7 @@ class SimSchedulerTest {
     }
 
     @Test
-    void aDeadlockIsAnErrorThatSaysWhoWaitsForWhat() {
+    void aDeadlockIsAnErrorThatListsTheWaitingThreads() {
         try (var sim = Sim.seeded(1)) {
             var gate = sim.scheduler().gate();
             sim.scheduler().fork("waiter", () -> await(gate, Duration.ofSeconds(Long.MAX_VALUE)));
@@ -167,7 +167,7 @@ class SimSchedulerTest {
     }
 
     @Test
-    void whatDoesNotComeInTimeSaysWhoWaitsForWhat() {
+    void aTimeoutListsTheWaitingThreads() {
         try (var sim = Sim.seeded(1)) {
             sim.scheduler().fork("sleeper", () -> sleep(sim.scheduler(), Duration.ofDays(30)));
             assertThatThrownBy(() -> sim.eventually(HOUR, "the sky falls", () -> false))
@@ -228,7 +228,7 @@ class SimSchedulerTest {
     }
 
     @Test
-    void whoCatchesACrashAndGoesOnIsFound() {
+    void anOperatorThatCatchesACrashAndContinuesIsFound() {
         try (var sim = Sim.seeded(7)) {
             sim.operator(
                     CountingServer::new,

@@ -116,7 +116,7 @@ class ApiProxyTest {
     }
 
     @Test
-    void whoHasATokenActsByThatAndNothingElse() {
+    void aClientWithATokenHasOnlyThePermissionsOfThatToken() {
         https.token("secret", Caller.user("nobody-special"));
         HttpsEndpoint.write(folder.resolve("token"), proxy.kubeconfig("secret"));
         HttpsEndpoint.write(folder.resolve("wrong"), proxy.kubeconfig("guessed"));
@@ -166,7 +166,7 @@ class ApiProxyTest {
     }
 
     @Test
-    void whoIsKilledBeforeAWriteHasNotWrittenAndWhoIsKilledAfterItHas() {
+    void aKillBeforeAWritePreventsItAndAKillAfterItDoesNot() {
         var killed = new ArrayList<String>();
         proxy.on(call -> call.mutating() && call.resource().equals("configmaps"))
                 .nth(1)

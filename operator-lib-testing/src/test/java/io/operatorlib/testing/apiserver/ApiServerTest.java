@@ -286,7 +286,7 @@ class ApiServerTest {
     }
 
     @Test
-    void bookmarksComeEachMinuteToWhomAsksForThem() throws InterruptedException {
+    void aWatchThatAsksForBookmarksGetsOneEachMinute() throws InterruptedException {
         map("one");
         ApiWatch watch = api.watch(ApiRequest.of(Method.GET, MAPS)
                 .with("watch", "true")

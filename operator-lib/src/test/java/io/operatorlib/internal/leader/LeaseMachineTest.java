@@ -188,7 +188,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLeaseThatIsDeletedUnderItsHolderIsMadeAgainByHim() {
+    void aDeletedLeaseIsCreatedAgainByItsHolder() {
         var machine = leading(0).seen(Lease.none("default", "work"), seconds(1));
         assertThat(machine.validUntil()).contains(seconds(8));
         assertThat(machine.decide(seconds(2), NOON))

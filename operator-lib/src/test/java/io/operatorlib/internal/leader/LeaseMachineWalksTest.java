@@ -15,13 +15,16 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /**
  * Three machines and a store, walked through at random: requests wait, arrive, fail and lose their replies in any order,
  * time passes, wall clocks jump, and each candidate has a duration of its own. Never do two lead.
  */
+@Sampled
 class LeaseMachineWalksTest {
-    private static final int WALKS = Integer.getInteger("operatorlib.lease.walks", 3_000);
+    private static final int WALKS = Samples.size("operatorlib.lease.walks", 500, 3_000);
     private static final int STEPS = 600;
 
     /** One candidate, with the one request that it may have under way. */

@@ -11,7 +11,7 @@ enum Fault {
     CUT_APART_AND_LOST("%s does not reach the other instances, and is lost"),
     SLOW("what %s and the others say takes its time and is lost now and then, and PostgreSQL of %1$s is killed"),
     DATA_LOST("the data of %s is lost"),
-    SWITCHED_OVER("a switch-over, wished by a user");
+    SWITCHED_OVER("a switch-over, requested by a user");
 
     private final String words;
 

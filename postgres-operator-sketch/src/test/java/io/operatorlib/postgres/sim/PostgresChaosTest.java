@@ -1,9 +1,5 @@
 package io.operatorlib.postgres.sim;
 
-import testsupport.Samples;
-import testsupport.Sampled;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.ApiFault;
@@ -11,13 +7,16 @@ import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.chaos.Fault;
 import io.operatorlib.testing.chaos.Fault.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** The real operator and the real instances on the model of PostgreSQL, under their shipped roles, with seeded faults. */
 @Sampled

@@ -217,7 +217,7 @@ abstract class ServerContract {
     }
 
     @Test
-    void whoStopsInOrderSendsAllThereIs() throws Exception {
+    void aCleanShutdownSendsTheWholeLog() throws Exception {
         Server first = primary("db-2");
         assertThat(testbed().write("db-1", "one")).isTrue();
         first.stop(true);

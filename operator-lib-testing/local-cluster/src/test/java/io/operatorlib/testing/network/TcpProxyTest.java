@@ -118,7 +118,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whoGivesUpWhileNothingPassesIsNeverHeardOf() throws Exception {
+    void aClientThatGivesUpDuringAPartitionNeverReachesTheServer() throws Exception {
         proxy.cut("a", "b");
         dial(way).close();
         try (Socket second = dial(way)) {
@@ -230,7 +230,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whoIsBrokenOffSeesItAndMayDialAgain() throws Exception {
+    void aClientSeesAResetAndCanConnectAgain() throws Exception {
         try (Socket a = dial(way);
                 Socket there = b.next()) {
             proxy.reset("b", "a");
@@ -259,7 +259,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whoDialsWhereNobodyListensIsBrokenOff() throws Exception {
+    void aConnectionToAClosedPortIsReset() throws Exception {
         int nobody;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = socket.getLocalPort();

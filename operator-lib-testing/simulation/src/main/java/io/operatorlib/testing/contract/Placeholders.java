@@ -25,6 +25,9 @@ final class Placeholders {
     /** An error message that contains the patched object, whose fields are in the order of a Go struct. */
     private static final Pattern PATCHED = Pattern.compile("Invalid value: \"\\{\\\\\"apiVersion.*\\}\": json:");
 
+    /** A place in the sources of the API server, which depends on how it was built. */
+    private static final Pattern SCHEME = Pattern.compile("in scheme \"[\\w/.]+:\\d+\"");
+
     private final String namespace;
     private final Map<String, String> names = new LinkedHashMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -100,6 +103,7 @@ final class Placeholders {
         result = UID.matcher(result).replaceAll(found -> "\\" + named("uid", found.group()));
         result = ADDRESS.matcher(result).replaceAll("\\$address");
         result = PATCHED.matcher(result).replaceAll("Invalid value: \"\\$object\": json:");
+        result = SCHEME.matcher(result).replaceAll("in scheme \"\\$source\"");
         result = REVISIONS.matcher(result).replaceAll("$1\\$n");
         for (Map.Entry<String, String> entry : names.entrySet()) {
             if (entry.getValue().startsWith("$generated")) {

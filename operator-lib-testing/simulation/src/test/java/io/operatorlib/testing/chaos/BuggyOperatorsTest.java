@@ -1,7 +1,5 @@
 package io.operatorlib.testing.chaos;
 
-import testsupport.Samples;
-import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 @Sampled
 class BuggyOperatorsTest {
@@ -82,7 +82,7 @@ class BuggyOperatorsTest {
     }
 
     @Test
-    void twoReplicasWithoutBugsPassWhateverHappensToTheirLease() {
+    void twoReplicasWithoutBugsPassUnderAllFaultsOfTheirLease() {
         var report = Chaos.of(SEEDS_FOR_ALL_FAULTS / 2).play(BuggyOperator.SOUND.elected());
         System.out.println(report.line());
         assertThat(report.times().keySet())

@@ -1,7 +1,5 @@
 package io.operatorlib.testing.linearizability;
 
-import testsupport.Samples;
-import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 @Execution(ExecutionMode.CONCURRENT)
 @Sampled

@@ -74,7 +74,7 @@ class AgentConfigTest {
     }
 
     @Test
-    void itIsReadAgainAndAgainAndAtOnceByWhoIsToldOfALaterOne() {
+    void itIsReadPeriodicallyAndAtOnceWhenALaterRevisionIsAnnounced() {
         sim.pass(SOON);
         assertThat(notice().latest()).isEmpty();
         var first = new Told(1, "db-1", List.of());

@@ -62,7 +62,7 @@ class InformerInSimulationTest {
                         List.of(this::take));
                 informer.start();
             });
-            sim.always("who is told knows what is in the store", () -> {
+            sim.always("the handler knows what is in the store", () -> {
                 if (informer != null) {
                     assertThat(view.values()).isEqualTo(informer.store().all());
                 }
@@ -139,6 +139,27 @@ class InformerInSimulationTest {
         }
     }
 
+    @Test
+    void t26_twentyInformersStopWithoutDelay() throws InterruptedException {
+        try (var sim = Sim.seeded(1)) {
+            var client = new KubeClient(ApiServer.create(sim.scheduler()).as(OPERATOR));
+            var informers = new ArrayList<Informer>();
+            for (int i = 0; i < 20; i++) {
+                informers.add(new Informer(client, sim.scheduler(), ListQuery.all(MAPS), List.of()));
+            }
+            informers.forEach(Informer::start);
+            sim.pass(Duration.ofSeconds(1));
+            assertThat(informers).allMatch(Informer::synced);
+
+            Duration before = sim.elapsed();
+            informers.forEach(Informer::stop);
+            for (Informer informer : informers) {
+                assertThat(informer.join(LONG)).isTrue();
+            }
+            assertThat(sim.elapsed()).isEqualTo(before);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void t10_seventyFiveChangesDuringAnOutageAreSeventyFiveNotifications(boolean forgotten) {
@@ -189,7 +210,7 @@ class InformerInSimulationTest {
     }
 
     @Test
-    void whateverHappensBetweenItAndTheServerTheStoreIsInTheEndWhatTheServerHas() {
+    void underRandomFaultsTheStoreConvergesToTheServer() {
         Seeds.run("informer", Samples.size(8, 100), List.of(1_100L, 3_119L), seed -> {
             try (var world = new World(seed)) {
                 var random = new Random(seed);

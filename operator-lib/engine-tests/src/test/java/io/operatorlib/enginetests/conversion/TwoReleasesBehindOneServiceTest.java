@@ -206,7 +206,7 @@ class TwoReleasesBehindOneServiceTest {
     }
 
     @Test
-    void whoDoesNotAnswerLetsNoVersionBeServedAndTakesNoneAway() throws Exception {
+    void aReplicaThatDoesNotAnswerBlocksNewVersionsAndRemovesNone() throws Exception {
         behind("127.0.0.2");
         ConversionWebhookManager old = older("127.0.0.2");
         register(old, OLDER);

@@ -126,7 +126,7 @@ final class WebhookTrial {
             whatIsResetIsRepaired(work);
             certificatesAreRotatedUnderLoad();
         }
-        whoStartsWithExpiredCertificatesReplacesThem();
+        aReplicaReplacesExpiredCertificatesAtStartup();
         twoReplicasShareTheirCertificates();
         return report.toString();
     }
@@ -254,7 +254,7 @@ final class WebhookTrial {
         report.append("requests during the rotation: ").append(count.get()).append(", none failed\n");
     }
 
-    private void whoStartsWithExpiredCertificatesReplacesThem() throws InterruptedException {
+    private void aReplicaReplacesExpiredCertificatesAtStartup() throws InterruptedException {
         clock.offset = Duration.ofDays(-2000);
         client.delete(SECRETS, SECRET, DeleteOptions.DEFAULT);
         try (ConversionWebhookManager past = work()) {

@@ -55,7 +55,7 @@ class CrdChangesTest {
     }
 
     @Test
-    void onTheDoubleNothingThatIsCalledSafeHarmsAnObject() {
+    void onTheDoubleNoChangeThatIsCalledSafeBreaksAnObject() {
         try (var sim = Sim.seeded(1)) {
             judge("double", ApiServer.create(sim.scheduler()).as(Caller.ADMIN), sim.scheduler());
         }

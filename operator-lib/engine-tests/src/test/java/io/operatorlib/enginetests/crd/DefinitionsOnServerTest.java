@@ -189,7 +189,7 @@ class DefinitionsOnServerTest {
     }
 
     @Test
-    void whoMayNotWriteDefinitionsGoesOnWithTheOneThatIsThere() throws InterruptedException {
+    void anOperatorWithoutPermissionToWriteCrdsUsesTheInstalledOne() throws InterruptedException {
         client.create(
                 BuiltInKinds.of(V1ClusterRole.class),
                 "",

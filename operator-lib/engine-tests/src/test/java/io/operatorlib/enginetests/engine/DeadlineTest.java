@@ -118,7 +118,7 @@ class DeadlineTest {
     }
 
     @Test
-    void aReconcilerThatHangsLosesItsThreadAndHarmsOnlyItsOwnResource() {
+    void aReconcilerThatHangsLosesItsThreadAndAffectsOnlyItsOwnResource() {
         othersAreServedBeside("hang", "False DeadlineExceeded");
     }
 
@@ -128,12 +128,12 @@ class DeadlineTest {
     }
 
     @Test
-    void aPerformerThatHangsHarmsOnlyItsOwnResource() {
+    void anActionHandlerThatHangsAffectsOnlyItsOwnResource() {
         othersAreServedBeside("pump hang", "False DeadlineExceeded");
     }
 
     @Test
-    void aReconcilerThatThrowsHarmsOnlyItsOwnResource() {
+    void aReconcilerThatThrowsAffectsOnlyItsOwnResource() {
         othersAreServedBeside("throw", "False IllegalStateException");
     }
 

@@ -163,7 +163,7 @@ class EngineUnderFaultsTest {
     }
 
     @Test
-    void whateverHappensAllWishesAreGrantedInTheEndAndThenThereIsQuiet() {
+    void underRandomFaultsAllResourcesConvergeAndWritesStop() {
         Seeds.run("engine", Samples.size(8, 100), List.of(634L), seed -> {
             try (var trial = new Trial(seed)) {
                 int faults = 0;

@@ -57,7 +57,7 @@ class EventsTest {
     }
 
     @Test
-    void anEventSaysWhoTellsWhatOfWhom() {
+    void anEventNamesItsReporterItsReasonAndItsObject() {
         try (var world = world()) {
             var events = world.items(EVENTS);
             assertThat(events).hasSize(1);

@@ -60,7 +60,7 @@ class CandidateTest {
     }
 
     @Test
-    void whoBecomesFitClaimsAtOnceWhereItSaysSo() {
+    void aCandidateThatBecomesEligibleTakesTheLeaseAtOnce() {
         try (var sim = Sim.seeded(1)) {
             var one = new Candidate(sim, ApiServer.create(sim.scheduler()), "one", false);
             sim.pass(DURATION);
@@ -74,7 +74,7 @@ class CandidateTest {
     }
 
     @Test
-    void aLeaseIsFoundFreeOnlyWhenNobodyHasItAndItsTermShowsWhoHeldItSince() {
+    void aLeaseIsFreeOnlyWithoutAHolderAndItsTermCountsTheHolders() {
         try (var sim = Sim.seeded(2)) {
             var server = ApiServer.create(sim.scheduler());
             var one = new Candidate(sim, server, "one", true);

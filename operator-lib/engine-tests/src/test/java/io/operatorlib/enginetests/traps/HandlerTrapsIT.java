@@ -40,7 +40,7 @@ class HandlerTrapsIT {
     }
 
     @Test
-    void t22_whoComesLateKnowsWhatIsInTheStore() throws InterruptedException {
+    void t22_aHandlerThatIsAddedLateKnowsWhatIsInTheStore() throws InterruptedException {
         int rounds = 1_000;
         var theirs = informers.theirs(Duration.ZERO);
         informers.start(theirs);

@@ -97,7 +97,7 @@ class InformerTrapsIT {
     }
 
     @Test
-    void t12_oneObjectAtWhichAnIndexOrAHandlerThrowsHarmsNoOther() {
+    void t12_oneObjectAtWhichAnIndexOrAHandlerThrowsAffectsNoOther() {
         server.put("bad", "1");
         server.put("good", "1");
         var theirs = informers.theirs(Duration.ZERO);

@@ -62,7 +62,7 @@ class LeaderTrapsIT {
     }
 
     @Test
-    void t7a_whoStandsByStopsWhenHeIsAskedTo() {
+    void t7a_aStandbyStopsOnRequest() {
         assertThat(theirs("a", LEASE, AT_ONCE).leads()).isTrue();
         assertThat(ours("a", LEASE, AT_ONCE).leads()).isTrue();
         var theirSecond = theirs("b", LEASE, AT_ONCE);
@@ -131,7 +131,7 @@ class LeaderTrapsIT {
     }
 
     @Test
-    void t7d_whoLostTheLeaseWaitsForTheEndOfHisWork() {
+    void t7d_aFormerLeaderWaitsForTheEndOfItsWork() {
         var theirFirst = theirs("a", LEASE, A_WHILE);
         var ourFirst = ours("a", LEASE, A_WHILE);
         assertThat(theirFirst.leads() && ourFirst.leads()).isTrue();
@@ -190,7 +190,7 @@ class LeaderTrapsIT {
     }
 
     @Test
-    void t35_whoNeverBeganIsNotToldToEnd() {
+    void t35_aStandbyThatNeverLedGetsNoStopCallback() {
         assertThat(theirs("a", LEASE, AT_ONCE).leads()).isTrue();
         assertThat(ours("a", LEASE, AT_ONCE).leads()).isTrue();
         var theirSecond = theirs("b", LEASE, AT_ONCE);
@@ -288,7 +288,7 @@ class LeaderTrapsIT {
     }
 
     @Test
-    void t41_whoLostTheLeaseStandsByAndLeadsAgainUnderALaterTerm() {
+    void t41_aFormerLeaderStandsByAndLeadsAgainInALaterTerm() {
         var theirOne = theirs("a", LEASE, AT_ONCE);
         var ourOne = ours("a", LEASE, AT_ONCE);
         assertThat(theirOne.leads() && ourOne.leads()).isTrue();

@@ -181,7 +181,7 @@ class ElectedOperatorTest {
     }
 
     @Test
-    void whoLosesTheLeaseStopsStandsByAndLeadsAgainWhenItIsFree() {
+    void aReplicaThatLosesTheLeaseStandsByAndLeadsAgainWhenItIsFree() {
         world.greet("hello", "a");
         var first = leads(start("greeter-1"));
         var second = start("greeter-2");
@@ -314,7 +314,7 @@ class ElectedOperatorTest {
     }
 
     @Test
-    void whoIsRefusedTheLeaseThoughNobodyWasFasterTriesAgainNowAndThen() {
+    void aReplicaThatIsRefusedAFreeLeaseRetriesPeriodically() {
         var first = leads(start("greeter-1"));
         var looks = new AtomicInteger();
         world.server.observe(request -> {

@@ -76,7 +76,7 @@ class TracingTest {
     }
 
     @Test
-    void aHookThatThrowsHarmsNobody() {
+    void aHookThatThrowsAffectsNoReconcile() {
         try (var world = world((controller, namespace, name) -> {
             throw new IllegalStateException("no exporter");
         })) {

@@ -68,7 +68,7 @@ class WatchesTest {
     }
 
     @Test
-    void anObjectThatSaysWhomItConcerns() {
+    void anObjectThatNamesItsResource() {
         anObjectMovesFromOneToTheOther(Controller.of(World.GREETING).watches(V1ConfigMap.class, WatchesTest::named));
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a server sees of a client that a kubeconfig describes. */
 @Timeout(60)
-class KubeconfigConnectionTest {
+class KubeconfigConnectionIT {
     private static final ApiRequest REQUEST = ApiRequest.of(Method.GET, "/api/v1/namespaces");
 
     @TempDir

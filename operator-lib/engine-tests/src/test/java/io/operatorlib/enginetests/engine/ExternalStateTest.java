@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class FactsTest {
+class ExternalStateTest {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
     record Water(int level) {}
@@ -80,7 +80,7 @@ class FactsTest {
     }
 
     @Test
-    void aFactIsAskedForBeforeItIsKnownAndAgainAfterItsInterval() {
+    void externalStateIsPolledAtOnceAndAgainAfterItsInterval() {
         try (var world = new World()) {
             var tank = new Tank(world);
             var seen = new ArrayList<ExternalState<Water>>();
@@ -96,7 +96,7 @@ class FactsTest {
     }
 
     @Test
-    void onlyAChangedFactCausesAReconcile() {
+    void onlyChangedStateCausesAReconcile() {
         try (var world = new World()) {
             var tank = new Tank(world);
             var seen = new ArrayList<ExternalState<Water>>();
@@ -114,7 +114,7 @@ class FactsTest {
     }
 
     @Test
-    void afterAnActTheFactIsUnknownUntilAnObservationThatBeganAfterIt() {
+    void afterAnActionTheStateIsUnknownUntilAPollThatBeganAfterIt() {
         for (int seed = 1; seed <= 10; seed++) {
             try (var world = new World(seed)) {
                 var tank = new Tank(world);
@@ -153,7 +153,7 @@ class FactsTest {
     record Temperature(int degrees) {}
 
     @Test
-    void aFactThatActionsNeverChangeIsPolledAtOnceIfAnotherOneShowsTheirEffect() {
+    void stateThatActionsNeverChangeIsPolledAtOnceIfOtherStateShowsTheirEffect() {
         try (var world = new World()) {
             var tank = new Tank(world);
             var seen = new ArrayList<ExternalState<Temperature>>();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * A real Kubernetes cluster of three nodes on this machine, with the images of the operator and etcd on every node, and an audit
- * log. Scripts outside this project create it: {@code build}, {@code cluster} and {@code image}.
+ * log. The scripts in {@code tools/cluster} create it: {@code build}, {@code cluster} and {@code image}.
  */
 final class RealCluster implements AutoCloseable {
     static final int NODES = 3;
@@ -45,14 +45,6 @@ final class RealCluster implements AutoCloseable {
             exec '%s/kube-apiserver' "$@" --enable-admission-plugins OwnerReferencesPermissionEnforcement \\
               --enable-aggregator-routing \\
               --audit-policy-file '%s' --audit-log-path '%s' --audit-log-mode blocking
-            """;
-
-    /** Gives each kubelet a log directory of its own, because a kubelet deletes the logs of pods that it does not know. */
-    private static final String OWN_LOG_DIRECTORY = """
-            #!/usr/bin/env bash
-            config=$(sed 's/.*--config \\([^ ]*\\).*/\\1/' <<< "$*")
-            grep -q podLogsDir "$config" || echo "podLogsDir: $(dirname "$config")/pod-logs" >> "$config"
-            exec '%s/kubelet' "$@"
             """;
 
     /** The address of this machine in the network of the nodes, which pods reach. */
@@ -84,18 +76,23 @@ final class RealCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Creates an archive of the etcd image, from the etcd that the scripts have built. */
+    /** Creates an archive of the etcd image, from the etcd that the scripts bring. */
     static Path etcdImage(Path scripts, Path folder, String version) throws IOException {
         Path archive = folder.resolve("etcd-" + version + ".tar");
         String minor = version.substring(0, version.lastIndexOf('.'));
         String programs = script(scripts.resolve("build"), "--where-etcd", minor);
-        script(
-                scripts.resolve("image"),
-                "quay.io/coreos/etcd:v" + version,
-                archive.toString(),
-                "/usr/local/bin/etcd=" + programs + "/etcd",
-                "/usr/local/bin/etcdctl=" + programs + "/etcdctl",
-                "/usr/local/bin/etcdutl=" + programs + "/etcdutl");
+        String found = script(Path.of(programs, "etcd"), "--version");
+        if (found.lines().noneMatch(("etcd Version: " + version)::equals)) {
+            throw new IllegalStateException("the image needs etcd " + version + ", but " + programs
+                    + " has another: name a folder with that version in ETCD_BIN_DIR\n" + found);
+        }
+        var arguments = new ArrayList<>(List.of("quay.io/coreos/etcd:v" + version, archive.toString()));
+        for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
+            if (Files.exists(Path.of(programs, name))) {
+                arguments.add("/usr/local/bin/" + name + "=" + Path.of(programs, name));
+            }
+        }
+        script(scripts.resolve("image"), arguments.toArray(String[]::new));
         return archive;
     }
 
@@ -179,7 +176,7 @@ final class RealCluster implements AutoCloseable {
         return object.has(field) ? object.get(field).getAsString() : "";
     }
 
-    /** The programs, with an API server that writes an audit log and kubelets that do not share one for pods. */
+    /** The programs, with an API server that writes an audit log. */
     private Path programs(Path built) throws IOException {
         Path all = Files.createDirectory(folder.resolve("programs"));
         try (var files = Files.list(built)) {
@@ -190,7 +187,6 @@ final class RealCluster implements AutoCloseable {
         Path policy =
                 Files.writeString(folder.resolve("audit.yaml"), AUDIT_POLICY.formatted(InstalledRoles.OPERATOR.name()));
         replace(all.resolve("kube-apiserver"), AUDITED.formatted(built, policy, audit));
-        replace(all.resolve("kubelet"), OWN_LOG_DIRECTORY.formatted(built));
         return all;
     }
 
@@ -218,17 +214,19 @@ final class RealCluster implements AutoCloseable {
         return output(new ProcessBuilder(command));
     }
 
-    /** The output of a script. It goes through a file, because child processes may keep a pipe open. */
+    /** The standard output of a script. It goes through a file, because child processes may keep a pipe open. */
     private static String output(ProcessBuilder builder) throws IOException {
-        Path words = Files.createTempFile("script", ".log");
+        Path words = Files.createTempFile("script", ".out");
+        Path errors = Files.createTempFile("script", ".err");
         try {
             var process = builder.redirectOutput(words.toFile())
-                    .redirectError(ProcessBuilder.Redirect.appendTo(words.toFile()))
+                    .redirectError(errors.toFile())
                     .start();
             int code = process.waitFor();
             String output = Files.readString(words, StandardCharsets.UTF_8).strip();
             if (code != 0) {
-                throw new IllegalStateException(builder.command() + " ended with " + code + ": " + output);
+                throw new IllegalStateException(
+                        builder.command() + " ended with " + code + ": " + Files.readString(errors) + output);
             }
             return output;
         } catch (InterruptedException e) {
@@ -236,6 +234,7 @@ final class RealCluster implements AutoCloseable {
             throw new IllegalStateException("interrupted", e);
         } finally {
             Files.delete(words);
+            Files.delete(errors);
         }
     }
 

@@ -1,0 +1,97 @@
+# Runs one script of the repository as root on Debian 12. The other workflows call this one.
+name: Debian
+on:
+  workflow_call:
+    inputs:
+      command:
+        description: A script and its arguments, separated by spaces
+        type: string
+        required: true
+      name:
+        description: Names the uploaded files; unique in a run
+        type: string
+        required: true
+      java:
+        type: string
+        default: "17"
+      minutes:
+        type: number
+        default: 90
+      result:
+        description: A folder to upload if the script succeeds
+        type: string
+        default: ""
+permissions:
+  contents: read
+jobs:
+  run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.minutes }}
+    container:
+      image: golang:1.26-bookworm
+      # Tests mount file systems, create namespaces and cgroups, and leave processes for an init to reap.
+      options: --privileged --init --cgroupns=host --shm-size=1g
+      # containerd cannot put its overlay file systems on the container's own
+      volumes:
+        - /tmp
+    defaults:
+      run:
+        shell: bash
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      # git trusts only a checkout of its own user. Pods of other users must be able to read the programs in the cache.
+      - run: |
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          echo "OPERATORLIB_CACHE=/var/cache/operatorlib" >> "$GITHUB_ENV"
+      - id: jdk25
+        uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: tools/prepare-debian "$JDK_25"
+        env:
+          JDK_25: ${{ steps.jdk25.outputs.path }}
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ inputs.java }}
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /root/.m2/repository
+            /var/cache/operatorlib
+          key: debian-${{ inputs.name }}-${{ hashFiles('**/pom.xml', 'tools/*-binaries', 'tools/conda-program', 'tools/s3-server') }}
+      - name: ${{ inputs.command }}
+        run: |
+          read -ra command <<< "$COMMAND"
+          "${command[@]}"
+        env:
+          COMMAND: ${{ inputs.command }}
+          # for tools/release
+          RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}
+          RELEASE_SCM: ${{ github.server_url }}/${{ github.repository }}.git
+          RELEASE_DEVELOPER: ${{ github.repository_owner }}
+          RELEASE_IMAGES: ${{ vars.RELEASE_IMAGES }}
+          RELEASE_TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
+      - if: inputs.result != ''
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}
+          path: ${{ inputs.result }}
+          if-no-files-found: error
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}-reports-${{ github.run_attempt }}
+          path: |
+            **/target/*-reports/
+            **/target/chaos/
+          if-no-files-found: ignore

@@ -98,15 +98,24 @@ final class BackupReport {
 
     Stream<BackupStatus.Snapshot> stored(BackupJob job) {
         return results(job).stream()
-                .filter(SnapshotResult.Stored.class::isInstance)
-                .map(result -> ((SnapshotResult.Stored) result).snapshot());
+                .filter(ProgramResult.Stored.class::isInstance)
+                .map(ProgramResult.Stored.class::cast)
+                .map(stored -> new BackupStatus.Snapshot(
+                        stored.key(),
+                        stored.sizeBytes(),
+                        stored.revision(),
+                        stored.sha256(),
+                        stored.version(),
+                        stored.takenAt(),
+                        stored.verified(),
+                        stored.verification()));
     }
 
     /** The results of the pods of a Job that have ended, in the order of their creation. */
-    private List<SnapshotResult> results(BackupJob job) {
+    private List<ProgramResult> results(BackupJob job) {
         return pods(job)
                 .filter(BackupPod::ended)
-                .map(pod -> SnapshotResult.read(pod.message()))
+                .map(pod -> ProgramResult.read(pod.message()))
                 .toList();
     }
 
@@ -139,7 +148,7 @@ final class BackupReport {
         if (last.failure() != null) {
             return failure.map(result -> Condition.ready(false, result.reason(), result.message()))
                     .orElseGet(() -> Condition.ready(
-                            false, SnapshotResult.NO_RESULT, "the Job " + last.name() + " failed: " + last.failure()));
+                            false, ProgramResult.NO_RESULT, "the Job " + last.name() + " failed: " + last.failure()));
         }
         var trouble = pods(last)
                 .map(BackupPod::trouble)
@@ -161,10 +170,10 @@ final class BackupReport {
         return candidates.isEmpty() ? null : candidates.get(candidates.size() - 1);
     }
 
-    private Optional<SnapshotResult.Failed> failure(BackupJob job) {
+    private Optional<ProgramResult.Failed> failure(BackupJob job) {
         return results(job).stream()
-                .filter(SnapshotResult.Failed.class::isInstance)
-                .map(SnapshotResult.Failed.class::cast)
+                .filter(ProgramResult.Failed.class::isInstance)
+                .map(ProgramResult.Failed.class::cast)
                 .reduce((first, second) -> second);
     }
 

@@ -5,7 +5,6 @@ import io.kubernetes.client.openapi.models.V1Capabilities;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
 import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1SecurityContext;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
@@ -13,7 +12,6 @@ import io.operatorlib.Meta;
 import io.operatorlib.etcd.internal.naming.Addresses;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.spec.RestoreSource;
-import io.operatorlib.etcd.internal.spec.TlsSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,13 +38,6 @@ public record SeedRestore(
         @Nullable String userSecret) {
     private static final Gson GSON = new Gson();
 
-    public static final String FETCH = "fetch-snapshot";
-    public static final String RESTORE = "restore-snapshot";
-    public static final String FINISH = "finish-restore";
-
-    /** The init containers in their order. */
-    public static final List<String> STEPS = List.of(FETCH, RESTORE, FINISH);
-
     /** etcdutl can raise the revision of a restored snapshot from this patch of etcd 3.5 on. */
     private static final EtcdRelease OLDEST = new EtcdRelease(5, 10);
 
@@ -57,25 +48,6 @@ public record SeedRestore(
     private static final long REVISIONS_SKIPPED = 1_000_000_000;
 
     private static final String SCRATCH_VOLUME = "tmp";
-
-    /**
-     * What the init containers need to know of the member.
-     *
-     * @param dataVolume the name of its volume, which is mounted at {@code mount}
-     * @param dataDir the data directory, below {@code mount}
-     * @param resources of its container
-     * @param tls how the cluster encrypts connections; null for plain text
-     */
-    public record Seed(
-            String name,
-            String peerUrl,
-            String token,
-            String image,
-            String dataVolume,
-            String mount,
-            String dataDir,
-            @Nullable V1ResourceRequirements resources,
-            @Nullable TlsSpec tls) {}
 
     /** The restore of a stored snapshot. */
     public SeedRestore(String image, RestoreSource source) {
@@ -104,30 +76,6 @@ public record SeedRestore(
                         + OLDEST.minor() + "." + OLDEST.patch() + " or later");
     }
 
-    /** The word for the failure of an init container, from its termination message. */
-    public static String reason(String terminationMessage) {
-        return SnapshotResult.read(terminationMessage) instanceof SnapshotResult.Failed failed
-                ? failed.reason()
-                : SnapshotResult.NO_RESULT;
-    }
-
-    /** Why an init container has failed, from its termination message. */
-    public static String cause(String terminationMessage) {
-        return SnapshotResult.read(terminationMessage) instanceof SnapshotResult.Failed failed
-                ? failed.message()
-                : terminationMessage;
-    }
-
-    /** The snapshot that was fetched, from the termination message; empty if it does not tell. */
-    public static Optional<String> snapshot(String terminationMessage) {
-        return SnapshotResult.read(terminationMessage) instanceof SnapshotResult.Stored stored
-                ? Optional.of(stored.snapshot().key()
-                        + (stored.snapshot().revision() == null
-                                ? ""
-                                : ", revision " + stored.snapshot().revision()))
-                : Optional.empty();
-    }
-
     public static SeedRestore parse(String json) {
         return GSON.fromJson(json, SeedRestore.class);
     }
@@ -137,9 +85,9 @@ public record SeedRestore(
     }
 
     /** Adds the init containers to the pod of the seed member. */
-    public void addTo(V1PodSpec pod, Meta cluster, String version, Seed seed) {
+    public void addTo(V1PodSpec pod, Meta cluster, String version, InitialData.Seed seed) {
         var access = new SnapshotAccess(source.store(), source.volume());
-        var fetch = own(FETCH, fetchArguments(access, cluster, version, seed), seed);
+        var fetch = own(InitialData.FETCH, fetchArguments(access, cluster, version, seed), seed);
         access.mount(fetch);
         if (member != null && seed.tls() != null) {
             var certificate = ClientCertificate.of(cluster.name(), seed.tls());
@@ -151,7 +99,7 @@ public record SeedRestore(
         }
         pod.addInitContainersItem(fetch)
                 .addInitContainersItem(restore(seed))
-                .addInitContainersItem(own(FINISH, folders("finish", seed), seed))
+                .addInitContainersItem(own(InitialData.FINISH, folders("finish", seed), seed))
                 .addVolumesItem(new V1Volume().name(SCRATCH_VOLUME).emptyDir(new V1EmptyDirVolumeSource()));
         access.volumes().forEach(pod::addVolumesItem);
         if (source.serviceAccountName() != null) {
@@ -159,20 +107,20 @@ public record SeedRestore(
         }
     }
 
-    private V1Container own(String name, List<String> arguments, Seed seed) {
+    private V1Container own(String name, List<String> arguments, InitialData.Seed seed) {
         return BackupResources.program(name, image, arguments)
                 .addVolumeMountsItem(new V1VolumeMount().name(seed.dataVolume()).mountPath(seed.mount()));
     }
 
-    private static String scratch(Seed seed) {
+    private static String scratch(InitialData.Seed seed) {
         return seed.mount() + "/restore";
     }
 
-    private static List<String> folders(String command, Seed seed) {
+    private static List<String> folders(String command, InitialData.Seed seed) {
         return List.of("restore", command, "--data-dir", seed.dataDir(), "--scratch", scratch(seed));
     }
 
-    private List<String> fetchArguments(SnapshotAccess access, Meta cluster, String version, Seed seed) {
+    private List<String> fetchArguments(SnapshotAccess access, Meta cluster, String version, InitialData.Seed seed) {
         var arguments = new ArrayList<>(folders("fetch", seed));
         if (member != null) {
             arguments.addAll(List.of("--endpoints", Addresses.clientUrl(cluster, member, seed.tls() != null)));
@@ -195,9 +143,9 @@ public record SeedRestore(
         return arguments;
     }
 
-    private static V1Container restore(Seed seed) {
+    private static V1Container restore(InitialData.Seed seed) {
         return new V1Container()
-                .name(RESTORE)
+                .name(InitialData.RESTORE)
                 .image(seed.image())
                 .command(List.of("etcdutl", "snapshot", "restore"))
                 .args(List.of(

@@ -6,7 +6,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.MemberIds;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
 import io.operatorlib.etcd.internal.naming.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param armed the UIDs of the seed members' pods by their names; empty until the record is armed
  * @param formed the names of the voting members when etcd last answered; empty until it has answered once
  * @param rollouts what changes of the members need to know
- * @param restore the snapshot with whose data the only seed member starts; empty if the cluster starts without data
+ * @param restore the source of the data with which the only seed member starts, in the format of the restore feature;
+ *     empty if the cluster starts without data
  */
 public record BootstrapRecord(
         String token,
@@ -50,7 +50,7 @@ public record BootstrapRecord(
         boolean wiping,
         boolean hibernating,
         RolloutState rollouts,
-        Optional<SeedRestore> restore) {
+        Optional<String> restore) {
 
     public static final String ARMED = EtcdCluster.GROUP + "/armed";
     public static final String FORMED = EtcdCluster.GROUP + "/formed";
@@ -66,7 +66,11 @@ public record BootstrapRecord(
     /** Tells this format from that of releases which refused edits of the members; those have no such key. */
     private static final String FORMAT = "format";
 
-    static final String RESTORE = "restore";
+    /** The key of {@link #restore} in the data. */
+    public static final String RESTORE = "restore";
+
+    /** The data of the record after a restore, instead of that in the ConfigMap, which cannot change. */
+    public static final String RESTORED_DATA = EtcdCluster.GROUP + "/restored-data";
 
     private static final String VERSION_PREFIX = "3.";
 
@@ -97,11 +101,7 @@ public record BootstrapRecord(
 
     /** The record of a bootstrap that is about to begin, with the data of a snapshot. */
     public static BootstrapRecord of(
-            Observed<?, ?> seen,
-            List<String> seeds,
-            String token,
-            MemberTemplate template,
-            Optional<SeedRestore> restore) {
+            Observed<?, ?> seen, List<String> seeds, String token, MemberTemplate template, Optional<String> restore) {
         var sorted = seeds.stream().sorted().toList();
         var ids = sorted.stream()
                 .map(seed -> MemberIds.member(template.peerUrl(seen.meta(), seed), token))
@@ -126,21 +126,24 @@ public record BootstrapRecord(
     }
 
     public static BootstrapRecord read(V1ConfigMap map) {
-        var data = Objects.requireNonNull(Restoration.data(map), "the ConfigMap of the bootstrap record has no data");
+
         var annotations = Optional.ofNullable(
                         Objects.requireNonNull(map.getMetadata()).getAnnotations())
                 .orElse(Map.of());
+        var data = annotations.containsKey(RESTORED_DATA)
+                ? parsed(annotations.get(RESTORED_DATA))
+                : Objects.requireNonNull(map.getData(), "the ConfigMap of the bootstrap record has no data");
         return new BootstrapRecord(
                 text(data, "token"),
                 Long.parseUnsignedLong(text(data, "clusterId"), 16),
                 names(text(data, "seeds")),
                 MemberTemplate.parse(text(data, "template")),
-                uids(annotations.get(ARMED)),
+                parsed(annotations.get(ARMED)),
                 names(annotations.getOrDefault(FORMED, "")),
                 annotations.containsKey(WIPING),
                 annotations.containsKey(HIBERNATING),
                 rollouts(data, annotations),
-                Optional.ofNullable(data.get(RESTORE)).map(SeedRestore::parse));
+                Optional.ofNullable(data.get(RESTORE)));
     }
 
     private static RolloutState rollouts(Map<String, String> data, Map<String, String> annotations) {
@@ -174,7 +177,7 @@ public record BootstrapRecord(
         data.put("seeds", String.join(" ", seeds));
         data.put("template", template.json());
         data.put(FORMAT, "2");
-        restore.ifPresent(how -> data.put(RESTORE, how.json()));
+        restore.ifPresent(source -> data.put(RESTORE, source));
         for (String seed : seeds) {
             String url = template.peerUrl(seen.meta(), seed);
             data.put(seed, url + " " + Long.toHexString(MemberIds.member(url, token)));
@@ -227,7 +230,7 @@ public record BootstrapRecord(
         return !formed.isEmpty();
     }
 
-    private static Map<String, String> uids(@Nullable String json) {
+    private static Map<String, String> parsed(@Nullable String json) {
         return json == null ? Map.of() : GSON.fromJson(json, new TypeToken<TreeMap<String, String>>() {}.getType());
     }
 

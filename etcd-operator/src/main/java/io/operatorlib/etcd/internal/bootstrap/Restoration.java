@@ -1,12 +1,9 @@
 package io.operatorlib.etcd.internal.bootstrap;
 
 import com.google.gson.Gson;
-import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
-import io.operatorlib.etcd.internal.naming.Annotations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> <em>begun</em>: a new member restores the data beside the old members, which serve on → <em>replaced</em>: the
  * new member serves, and one write has made it the only member of the record. The old members' names are kept here → the
- * annotation is removed when all members of the restored cluster serve.
+ * annotation is removed when all members of the restored cluster serve. {@link ExcludedMembers} reads {@code seed},
+ * {@code replaced} and {@code source} from the same JSON.
  *
  * @param request UID of the request for it
  * @param restore name of the EtcdRestore
@@ -44,10 +42,7 @@ public record Restoration(
         boolean keepVolumes,
         List<String> replaced,
         @Nullable String source) {
-    public static final String ANNOTATION = EtcdCluster.GROUP + "/restoration";
-
-    /** The data of the bootstrap record after a restore, instead of that in the ConfigMap, which cannot change. */
-    static final String DATA = EtcdCluster.GROUP + "/restored-data";
+    public static final String ANNOTATION = ExcludedMembers.ANNOTATION;
 
     /** UIDs of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
     private static final String FINISHED = EtcdCluster.GROUP + "/finished-restores";
@@ -68,14 +63,6 @@ public record Restoration(
                 Objects.requireNonNull(map.getMetadata()).getAnnotations(), Map.of());
     }
 
-    /** The data of the record: that of the last restore, or that with which the cluster was created. */
-    static @Nullable Map<String, String> data(V1ConfigMap map) {
-        String restored = annotations(map).get(DATA);
-        return restored == null
-                ? map.getData()
-                : GSON.fromJson(restored, new TypeToken<TreeMap<String, String>>() {}.getType());
-    }
-
     /** Tells whether an EtcdRestore has been carried out for this cluster. */
     public static boolean isFinished(V1ConfigMap map, String restoreUid) {
         return finished(map).contains(restoreUid);
@@ -86,28 +73,13 @@ public record Restoration(
         return List.of(annotations(map).getOrDefault(FINISHED, "").trim().split(" +"));
     }
 
-    /**
-     * Tells whether a pod or a volume claim belongs to no member of the current cluster: to one that is still restoring data, or
-     * to one that was replaced.
-     *
-     * @param restoration the one that is under way, if there is one
-     */
-    public static boolean hides(Optional<Restoration> restoration, String name, Map<String, String> annotations) {
-        boolean isSeed = restoration
-                .filter(found -> found.isReplaced() && found.seed.equals(name))
-                .isPresent();
-        return (annotations.containsKey(Annotations.RESTORE) && !isSeed)
-                || restoration.filter(found -> found.replaced.contains(name)).isPresent();
-    }
-
     public boolean isReplaced() {
         return source != null;
     }
 
     /** The record of the cluster that begins with the restored data. */
     public BootstrapRecord next(Observed<?, ?> seen) {
-        return BootstrapRecord.of(
-                seen, List.of(seed), token, MemberTemplate.parse(template), Optional.of(SeedRestore.parse(how)));
+        return BootstrapRecord.of(seen, List.of(seed), token, MemberTemplate.parse(template), Optional.of(how));
     }
 
     /** A merge patch that records the beginning. */
@@ -128,7 +100,7 @@ public record Restoration(
         var after = new Restoration(request, restore, restoreUid, seed, token, template, how, keepVolumes, old, what);
         var annotations = new LinkedHashMap<String, Object>();
         annotations.put(ANNOTATION, GSON.toJson(after));
-        annotations.put(DATA, GSON.toJson(data));
+        annotations.put(BootstrapRecord.RESTORED_DATA, GSON.toJson(data));
         annotations.put(BootstrapRecord.ARMED, GSON.toJson(Map.of(seed, podUid)));
         annotations.put(BootstrapRecord.FORMED, seed);
         annotations.put(BootstrapRecord.HIBERNATING, null);

@@ -12,9 +12,9 @@ import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.bootstrap.Restoration;
 import io.operatorlib.etcd.internal.naming.Addresses;
 import io.operatorlib.etcd.internal.naming.Annotations;
 import io.operatorlib.etcd.internal.naming.Labels;
@@ -54,16 +54,16 @@ public record MemberInventory(
         @Nullable OperatorUser ownUser) {
 
     public static MemberInventory of(Observed<ClusterSpec, ?> seen) {
-        var restoration = BootstrapRecord.find(seen).flatMap(Restoration::find);
+        var excluded = ExcludedMembers.of(seen);
         var pods = new TreeMap<String, PodView>();
         seen.owned(PodView.class).stream()
-                .filter(pod -> !Restoration.hides(restoration, pod.name(), pod.annotations()))
+                .filter(pod -> !excluded.contains(pod.name(), pod.annotations()))
                 .forEach(pod -> pods.put(pod.name(), pod));
         var claims = new TreeMap<String, V1PersistentVolumeClaim>();
         for (var claim : MemberVolume.of(seen)) {
             var meta = Objects.requireNonNull(claim.getMetadata());
             String name = Objects.requireNonNull(meta.getName());
-            if (!Restoration.hides(restoration, name, Objects.requireNonNullElse(meta.getAnnotations(), Map.of()))) {
+            if (!excluded.contains(name, Objects.requireNonNullElse(meta.getAnnotations(), Map.of()))) {
                 claims.put(name, claim);
             }
         }

@@ -26,7 +26,7 @@ import io.kubernetes.client.openapi.models.V1WeightedPodAffinityTerm;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Scheduling;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.naming.Addresses;
@@ -45,7 +45,7 @@ public final class MemberPod {
     static final String GATE = EtcdCluster.GROUP + "/listed";
     public static final String CONTAINER = "etcd";
 
-    static final String NODE = "kubernetes.io/hostname";
+    public static final String NODE = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String DATA_VOLUME = "data";
     private static final String DATA_MOUNT = "/var/lib/etcd";
@@ -67,16 +67,18 @@ public final class MemberPod {
     private final Observed<?, ?> seen;
     private final BootstrapRecord record;
     private final MemberTemplate template;
+    private final InitialData initialData;
 
     /** Renders pods from the template with which the cluster started. */
-    public MemberPod(Observed<?, ?> seen, BootstrapRecord record) {
-        this(seen, record, record.template());
+    public MemberPod(Observed<?, ?> seen, BootstrapRecord record, InitialData initialData) {
+        this(seen, record, record.template(), initialData);
     }
 
-    public MemberPod(Observed<?, ?> seen, BootstrapRecord record, MemberTemplate template) {
+    public MemberPod(Observed<?, ?> seen, BootstrapRecord record, MemberTemplate template, InitialData initialData) {
         this.seen = seen;
         this.record = record;
         this.template = template;
+        this.initialData = initialData;
     }
 
     /** The pod of a seed member, with a scheduling gate. Only these pods start a new etcd cluster. */
@@ -152,7 +154,7 @@ public final class MemberPod {
             spec.imagePullSecrets(settings.imagePullSecrets());
         }
         if (record.restores(name)) {
-            record.restore().orElseThrow().addTo(spec, seen.meta(), template.version(), seedOf(name));
+            initialData.addTo(spec, record.restore().orElseThrow(), seen.meta(), template.version(), seedOf(name));
         }
         if (gated) {
             spec.addSchedulingGatesItem(new V1PodSchedulingGate().name(GATE));
@@ -160,8 +162,8 @@ public final class MemberPod {
         return new V1Pod().metadata(meta).spec(spec);
     }
 
-    private SeedRestore.Seed seedOf(String name) {
-        return new SeedRestore.Seed(
+    private InitialData.Seed seedOf(String name) {
+        return new InitialData.Seed(
                 name,
                 template.peerUrl(seen.meta(), name),
                 record.token(),

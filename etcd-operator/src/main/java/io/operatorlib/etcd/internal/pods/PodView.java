@@ -7,7 +7,8 @@ import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.PodProblem;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
+import io.operatorlib.etcd.internal.backup.InitialData;
+import io.operatorlib.etcd.internal.backup.ProgramResult;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.naming.Annotations;
 import io.operatorlib.etcd.internal.naming.Labels;
@@ -82,9 +83,24 @@ public record PodView(
         }
 
         private Optional<String> trouble() {
-            return complete || result.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(name + ": " + SeedRestore.cause(result));
+            return complete || result.isEmpty() ? Optional.empty() : Optional.of(name + ": " + cause());
+        }
+
+        private String cause() {
+            return ProgramResult.read(result) instanceof ProgramResult.Failed failed ? failed.message() : result;
+        }
+
+        private String reason() {
+            return ProgramResult.read(result) instanceof ProgramResult.Failed failed
+                    ? failed.reason()
+                    : ProgramResult.NO_RESULT;
+        }
+
+        /** The snapshot that was fetched; empty if the termination message does not name it. */
+        private Optional<String> snapshot() {
+            return ProgramResult.read(result) instanceof ProgramResult.Stored stored
+                    ? Optional.of(stored.key() + (stored.revision() == null ? "" : ", revision " + stored.revision()))
+                    : Optional.empty();
         }
     }
 
@@ -146,7 +162,7 @@ public record PodView(
                 list(status.getContainerStatuses()).stream().map(Container::of).toList(),
                 PodProblem.of(pod, TerminationCause::of).orElse(""),
                 list(status.getInitContainerStatuses()).stream()
-                        .filter(init -> SeedRestore.STEPS.contains(init.getName()))
+                        .filter(init -> InitialData.STEPS.contains(init.getName()))
                         .map(RestoreStep::of)
                         .toList());
     }
@@ -241,16 +257,16 @@ public record PodView(
         return isRestoring()
                 ? Optional.empty()
                 : restoreSteps.stream()
-                        .filter(step -> step.name().equals(SeedRestore.FETCH))
+                        .filter(step -> step.name().equals(InitialData.FETCH))
                         .findFirst()
-                        .flatMap(step -> SeedRestore.snapshot(step.result()));
+                        .flatMap(RestoreStep::snapshot);
     }
 
     /** The word for the failure of the restore of a snapshot; empty if none has failed. */
     public Optional<String> restoreFailure() {
         return restoreSteps.stream()
                 .filter(step -> !step.complete() && !step.result().isEmpty())
-                .map(step -> SeedRestore.reason(step.result()))
+                .map(RestoreStep::reason)
                 .findFirst();
     }
 

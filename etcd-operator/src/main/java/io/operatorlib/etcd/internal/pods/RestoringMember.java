@@ -7,11 +7,13 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodAffinity;
 import io.kubernetes.client.openapi.models.V1PodAffinityTerm;
 import io.operatorlib.Observed;
+import io.operatorlib.etcd.internal.backup.SeedRestore;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.Restoration;
 import io.operatorlib.etcd.internal.naming.Annotations;
 import io.operatorlib.etcd.internal.naming.Labels;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.restore.SnapshotData;
 import io.operatorlib.etcd.internal.spec.SnapshotVolume;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +44,7 @@ public final class RestoringMember {
     }
 
     public V1Pod pod() {
-        var pod = new MemberPod(seen, record).restored(restoration.seed());
+        var pod = new MemberPod(seen, record, new SnapshotData(Optional.empty())).restored(restoration.seed());
         var meta = Objects.requireNonNull(pod.getMetadata());
         meta.putAnnotationsItem(Annotations.RESTORE, restoration.restore());
         var labels = Objects.requireNonNull(meta.getLabels());
@@ -63,6 +65,7 @@ public final class RestoringMember {
     /** The member whose pod has the volume with the data, which may be usable on that node only. */
     private Optional<String> sourceMember() {
         return record.restore()
+                .map(SeedRestore::parse)
                 .map(restore -> restore.source().volume())
                 .map(SnapshotVolume::claimName)
                 .filter(claim -> seen.owned(PodView.class).stream()

@@ -6,8 +6,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
-import io.operatorlib.etcd.internal.backup.OperatorImage;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
@@ -38,13 +36,12 @@ import java.util.TreeMap;
 final class Bootstrap {
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
-    private final Optional<String> operatorImage;
+    private final Extensions extensions;
 
-    /** @param operatorImage for the restore of a snapshot; empty if it is not known */
-    Bootstrap(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Optional<String> operatorImage) {
+    Bootstrap(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Extensions extensions) {
         this.seen = seen;
         this.inventory = inventory;
-        this.operatorImage = operatorImage;
+        this.extensions = extensions;
     }
 
     /** There is no bootstrap record: creates one. */
@@ -57,14 +54,14 @@ final class Bootstrap {
             return NextSteps.waiting(
                     Plan.withoutStatus(), Reason.HIBERNATED, "the cluster has not started, because spec.size is 0");
         }
-        var source = Optional.ofNullable(seen.spec().restoreFrom());
-        var problem =
-                source.flatMap(from -> SeedRestore.problem(from, seen.spec().version()));
+        var initialData = extensions.initialData();
+        var problem = initialData.problem(seen.spec());
         if (problem.isPresent()) {
             return NextSteps.blocked(Plan.withoutStatus(), Reason.SPEC_INVALID, problem.get());
         }
-        if (source.isPresent() && operatorImage.isEmpty()) {
-            return NextSteps.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, OperatorImage.UNKNOWN);
+        var unavailable = initialData.unavailable(seen.spec());
+        if (unavailable.isPresent()) {
+            return NextSteps.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, unavailable.get());
         }
         var tls = ClusterTls.of(seen);
         if (!tls.problems().isEmpty()) {
@@ -73,16 +70,12 @@ final class Bootstrap {
         if (seen.spec().tls() != null && tls.trust().isEmpty()) {
             return NextSteps.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, "certificates are being issued");
         }
+        var source = initialData.source(seen.spec());
         // the other members join the one that restores the snapshot, so that all have the same data
         int seeds = source.isPresent() ? 1 : size;
         var names = MemberNames.draw(seen.meta().name(), seen.nonce(), seeds, List.of());
         String token = seen.meta().uid() + "-" + MemberNames.suffix(seen.nonce());
-        var record = BootstrapRecord.of(
-                seen,
-                names,
-                token,
-                MemberTemplate.of(seen),
-                source.map(from -> new SeedRestore(operatorImage.orElseThrow(), from)));
+        var record = BootstrapRecord.of(seen, names, token, MemberTemplate.of(seen), source);
         var plan = ClusterResources.plan(seen, seeds).create(record.configMap(seen));
         return NextSteps.waiting(
                         seeds(plan, record),
@@ -129,7 +122,7 @@ final class Bootstrap {
                 plan = openGate(plan, seed.getKey());
             }
         }
-        return new UnreachableCluster(seen, inventory, record).nextSteps(plan, membership);
+        return new UnreachableCluster(seen, inventory, record, extensions).nextSteps(plan, membership);
     }
 
     /** The bootstrap is being undone: its pods are deleted, then its volumes, then the record. */
@@ -173,9 +166,7 @@ final class Bootstrap {
 
     private boolean specChanged(BootstrapRecord record) {
         return !record.template().differences(MemberTemplate.of(seen)).isEmpty()
-                || !record.restore()
-                        .map(SeedRestore::source)
-                        .equals(Optional.ofNullable(seen.spec().restoreFrom()));
+                || !extensions.initialData().matches(record.restore(), seen.spec());
     }
 
     /** Tells whether all armed pods still exist, and those that can have run are fewer than a quorum. */
@@ -251,7 +242,7 @@ final class Bootstrap {
 
     private Plan<ClusterStatus> seeds(Plan<ClusterStatus> before, BootstrapRecord record) {
         var plan = before;
-        var render = new MemberPod(seen, record);
+        var render = new MemberPod(seen, record, extensions.initialData());
         for (String seed : record.seeds()) {
             if (record.template().persistent() != null && !inventory.claims().containsKey(seed)) {
                 plan = plan.create(MemberVolume.claim(seen, record, record.template(), seed));

@@ -14,7 +14,9 @@ import io.operatorlib.etcd.internal.certificates.CertificateIssuer;
 import io.operatorlib.etcd.internal.coreos.CoreOsMembers;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
+import io.operatorlib.etcd.internal.restore.SnapshotData;
 import io.operatorlib.etcd.internal.rollout.Rollout;
+import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.SpecCheck;
@@ -101,7 +103,8 @@ public final class ClusterReconciler {
                     Plan.withoutStatus(), Reason.PAUSED, "spec.paused is true: the operator changes nothing");
             return map.map(stored -> paused.with(BootstrapRecord.read(stored))).orElse(paused);
         }
-        var bootstrap = new Bootstrap(seen, inventory, operatorImage);
+        var extensions = new Extensions(new SnapshotData(operatorImage), UpgradeSnapshot::new);
+        var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();
         }
@@ -114,10 +117,10 @@ public final class ClusterReconciler {
         }
         var membership = seen.externalState(Membership.class);
         if (membership instanceof ExternalState.Known<Membership> known) {
-            return new ServingCluster(seen, inventory, map.get(), record, known.value()).nextSteps();
+            return new ServingCluster(seen, inventory, map.get(), record, known.value(), extensions).nextSteps();
         }
         if (record.hibernating()) {
-            return new Hibernation(seen, inventory, record).nextSteps();
+            return new Hibernation(seen, inventory, record, extensions.initialData()).nextSteps();
         }
         var unknown = (ExternalState.Unknown<Membership>) membership;
         if (!record.hasFormed()) {
@@ -126,7 +129,7 @@ public final class ClusterReconciler {
         if (unknown.pending() || unknown.reason().equals(ClusterTls.NOT_READ)) {
             return NextSteps.waiting(Plan.withoutStatus(), Reason.ASKING, unknown.reason());
         }
-        return new UnreachableCluster(seen, inventory, record)
+        return new UnreachableCluster(seen, inventory, record, extensions)
                 .nextSteps(ClusterResources.plan(seen, record.formed().size()), unknown);
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
@@ -16,11 +17,17 @@ final class Hibernation {
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final BootstrapRecord record;
+    private final InitialData initialData;
 
-    Hibernation(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, BootstrapRecord record) {
+    Hibernation(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            MemberInventory inventory,
+            BootstrapRecord record,
+            InitialData initialData) {
         this.seen = seen;
         this.inventory = inventory;
         this.record = record;
+        this.initialData = initialData;
     }
 
     NextSteps nextSteps() {
@@ -44,7 +51,7 @@ final class Hibernation {
     private NextSteps resume() {
         var plan = ClusterResources.plan(seen, record.formed().size());
         for (String name : inventory.claims().keySet()) {
-            plan = UnreachableCluster.restore(plan, name, inventory, seen, record);
+            plan = UnreachableCluster.restore(plan, name, inventory, seen, record, initialData);
         }
         String trouble = UnreachableCluster.trouble(inventory.pods().values());
         return trouble.isEmpty()

@@ -10,8 +10,8 @@ import io.operatorlib.etcd.internal.membership.MemberInventory;
 import io.operatorlib.etcd.internal.naming.Addresses;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.rollout.Rollout;
+import io.operatorlib.etcd.internal.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.EtcdRelease;
@@ -24,11 +24,17 @@ final class MemberTemplates {
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final BootstrapRecord record;
+    private final RolloutGate gate;
 
-    MemberTemplates(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, BootstrapRecord record) {
+    MemberTemplates(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            MemberInventory inventory,
+            BootstrapRecord record,
+            RolloutGate gate) {
         this.seen = seen;
         this.inventory = inventory;
         this.record = record;
+        this.gate = gate;
     }
 
     /** What the members should become now. */
@@ -53,8 +59,7 @@ final class MemberTemplates {
         var present = example.map(name -> inventory.template(name, record)).orElseGet(record::template);
         var templates =
                 members.stream().map(name -> inventory.template(name, record)).toList();
-        return new UpgradeSnapshot(seen, inventory, record)
-                .applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls), present);
+        return gate.applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls), present);
     }
 
     private String name(Membership.Member member) {

@@ -9,6 +9,7 @@ import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Move;
 import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
@@ -29,6 +30,7 @@ final class MembershipSteps {
     private final MemberInventory inventory;
     private final V1ConfigMap map;
     private final BootstrapRecord record;
+    private final InitialData initialData;
     private final Membership membership;
     private final MemberTemplate template;
     private final int minAvailable;
@@ -44,11 +46,13 @@ final class MembershipSteps {
             BootstrapRecord record,
             Membership membership,
             MemberTemplate template,
-            int minAvailable) {
+            int minAvailable,
+            InitialData initialData) {
         this.seen = seen;
         this.inventory = inventory;
         this.map = map;
         this.record = record;
+        this.initialData = initialData;
         this.membership = membership;
         this.template = template;
         this.minAvailable = minAvailable;
@@ -105,7 +109,7 @@ final class MembershipSteps {
         }
         if (move instanceof Move.RestorePod restore) {
             return changing(
-                    UnreachableCluster.restore(plan, restore.member().name(), inventory, seen, record),
+                    UnreachableCluster.restore(plan, restore.member().name(), inventory, seen, record, initialData),
                     "recreating the pod of " + restore.member().name() + " on its volume");
         }
         if (move instanceof Move.ReleaseVolume release) {
@@ -135,7 +139,8 @@ final class MembershipSteps {
         var listed =
                 membership.members().stream().map(Membership.Member::peerUrl).toList();
         return changing(
-                withVolume(plan.create(new MemberPod(seen, record, template).candidate(name, listed)), name),
+                withVolume(
+                        plan.create(new MemberPod(seen, record, template, initialData).candidate(name, listed)), name),
                 "creating a pod for the new member " + name);
     }
 

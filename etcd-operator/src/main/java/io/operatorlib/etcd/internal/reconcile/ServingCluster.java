@@ -10,13 +10,14 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Move;
 import io.operatorlib.etcd.Planner;
 import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.membership.MemberInventory;
 import io.operatorlib.etcd.internal.membership.Quorum;
 import io.operatorlib.etcd.internal.naming.Labels;
 import io.operatorlib.etcd.internal.rollout.Rollout;
+import io.operatorlib.etcd.internal.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.spec.SpecCheck;
@@ -37,21 +38,24 @@ final class ServingCluster {
     private final RolloutTarget target;
     private final List<Member> members;
     private final Rollout rollout;
-    private final UpgradeSnapshot snapshot;
+    private final RolloutGate gate;
+    private final InitialData initialData;
 
     ServingCluster(
             Observed<ClusterSpec, ClusterStatus> seen,
             MemberInventory inventory,
             V1ConfigMap map,
             BootstrapRecord record,
-            Membership membership) {
+            Membership membership,
+            Extensions extensions) {
         this.seen = seen;
         this.inventory = inventory;
         this.map = map;
         this.record = record;
         this.membership = membership;
-        this.snapshot = new UpgradeSnapshot(seen, inventory, record);
-        var templates = new MemberTemplates(seen, inventory, record);
+        this.gate = extensions.gates().of(seen, inventory, record);
+        this.initialData = extensions.initialData();
+        var templates = new MemberTemplates(seen, inventory, record, gate);
         this.target = templates.target(membership);
         this.members = inventory.members(membership, target.template());
         this.rollout = templates.rollout(members, target, membership);
@@ -59,7 +63,9 @@ final class ServingCluster {
 
     NextSteps nextSteps() {
         if (record.hibernating() && SpecCheck.size(seen.spec()) == 0) {
-            return new Hibernation(seen, inventory, record).nextSteps().with(members);
+            return new Hibernation(seen, inventory, record, initialData)
+                    .nextSteps()
+                    .with(members);
         }
         return decided().with(record).with(members).with(target).with(rollout);
     }
@@ -73,12 +79,12 @@ final class ServingCluster {
         }
         var decision = Planner.plan(rollout.members(), size);
         if (decision instanceof Decision.Settled) {
-            if (snapshot.holds(target) && !isCorrupt()) {
-                return rolloutSteps.of(snapshot.requested(base(size, false)), snapshot.waiting());
+            if (gate.holds(target) && !isCorrupt()) {
+                return rolloutSteps.of(gate.requested(base(size, false)), gate.waiting());
             }
             var step = isCorrupt() ? new Rollout.Done() : rolloutSteps.next(rollout);
             if (step instanceof Rollout.Done) {
-                return settled(snapshot.ended(base(size, false)));
+                return settled(gate.ended(base(size, false)));
             }
             boolean blocked = step instanceof Rollout.Wait wait && wait.blocked();
             return rolloutSteps.of(base(size, !blocked), step);
@@ -99,7 +105,14 @@ final class ServingCluster {
             }
         }
         return new MembershipSteps(
-                        seen, inventory, map, record, membership, target.template(), minAvailable(size, false))
+                        seen,
+                        inventory,
+                        map,
+                        record,
+                        membership,
+                        target.template(),
+                        minAvailable(size, false),
+                        initialData)
                 .of(base(size, false), move);
     }
 

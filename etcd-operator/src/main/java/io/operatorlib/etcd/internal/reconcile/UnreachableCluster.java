@@ -6,6 +6,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
@@ -35,14 +36,21 @@ final class UnreachableCluster {
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final BootstrapRecord record;
+    private final InitialData initialData;
     private final RolloutTarget target;
     private final Rollout rollout;
 
-    UnreachableCluster(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, BootstrapRecord record) {
+    UnreachableCluster(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            MemberInventory inventory,
+            BootstrapRecord record,
+            Extensions extensions) {
         this.seen = seen;
         this.inventory = inventory;
         this.record = record;
-        var templates = new MemberTemplates(seen, inventory, record);
+        this.initialData = extensions.initialData();
+        var templates =
+                new MemberTemplates(seen, inventory, record, extensions.gates().of(seen, inventory, record));
         this.target = templates.targetOfPods();
         this.rollout = templates.rolloutOfPods(target);
     }
@@ -50,7 +58,7 @@ final class UnreachableCluster {
     NextSteps nextSteps(Plan<ClusterStatus> before, ExternalState.Unknown<Membership> membership) {
         var plan = inventory.labelled(before);
         for (String name : inventory.claims().keySet()) {
-            plan = restore(plan, name, inventory, seen, record);
+            plan = restore(plan, name, inventory, seen, record, initialData);
         }
         plan = corrected(plan);
         var members = record.hasFormed() ? record.formed() : record.seeds();
@@ -198,13 +206,15 @@ final class UnreachableCluster {
             String name,
             MemberInventory inventory,
             Observed<?, ?> seen,
-            BootstrapRecord record) {
+            BootstrapRecord record,
+            InitialData initialData) {
         if (!inventory.keptOnVolume(name)) {
             return plan;
         }
         var pod = inventory.pods().get(name);
         if (pod == null) {
-            return plan.create(new MemberPod(seen, record, inventory.templateOnVolume(name, record)).restored(name));
+            return plan.create(
+                    new MemberPod(seen, record, inventory.templateOnVolume(name, record), initialData).restored(name));
         }
         return pod.ended() && !pod.terminating()
                 ? plan.delete(Objects.requireNonNull(pod).named())

@@ -24,7 +24,7 @@ import java.util.OptionalInt;
  * <p><b>Guarantees.</b> Members that are replaced meanwhile get the old version. An upgrade that has begun never waits, so it can
  * be corrected or set back while the store or the cluster is down.
  */
-public final class UpgradeSnapshot {
+public final class UpgradeSnapshot implements RolloutGate {
     private static final String CONDITION = "UpgradeSnapshot";
 
     /** If no member has changed for this long after the snapshot, for example during a pause, another one is taken. */
@@ -74,15 +74,12 @@ public final class UpgradeSnapshot {
     }
 
     /** Tells whether this target waits for a snapshot. An edit that is refused needs none. */
+    @Override
     public boolean holds(RolloutTarget target) {
         return target.state() != RolloutTarget.State.REFUSED && isMissing();
     }
 
-    /**
-     * The target, or one that changes no member while the snapshot is missing.
-     *
-     * @param present the template of the members as they are
-     */
+    @Override
     public RolloutTarget applied(RolloutTarget target, MemberTemplate present) {
         return holds(target)
                 ? new RolloutTarget(
@@ -95,7 +92,7 @@ public final class UpgradeSnapshot {
                 : target;
     }
 
-    /** The step of a rollout that this {@link #holds}. */
+    @Override
     public Rollout.Wait waiting() {
         return new Rollout.Wait(
                 Reason.SNAPSHOT_PENDING,
@@ -112,6 +109,7 @@ public final class UpgradeSnapshot {
     }
 
     /** Creates the request, after it has deleted one that is outdated. */
+    @Override
     public <S> Plan<S> requested(Plan<S> plan) {
         if (last.isEmpty()) {
             return plan.create(SnapshotRequest.configMap(seen, backup, versions.get(0), declared));
@@ -120,6 +118,7 @@ public final class UpgradeSnapshot {
     }
 
     /** Closes the request of a cluster whose rollout has ended, or deletes it if it has no snapshot. */
+    @Override
     public <S> Plan<S> ended(Plan<S> plan) {
         return last.map(request -> request.snapshot().isPresent() ? request.close(plan) : plan.delete(request.named()))
                 .orElse(plan);

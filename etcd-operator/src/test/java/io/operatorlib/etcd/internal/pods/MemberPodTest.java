@@ -29,7 +29,7 @@ final class MemberPodTest {
     @Test
     void aRecreatedMemberCannotStartANewClusterOnAnEmptyVolume() {
         var formed = cluster.record().asFormed(Map.of("db-a", "1"), List.of("db-a", "db-b", "db-c"));
-        assertThat(arguments(new MemberPod(cluster.seen(), formed).restored("db-a")))
+        assertThat(arguments(new MemberPod(cluster.seen(), formed, ClusterFixture.INITIAL_DATA).restored("db-a")))
                 .contains("--initial-cluster-state=existing")
                 .contains("--initial-cluster=db-a=" + cluster.url("db-a"));
     }

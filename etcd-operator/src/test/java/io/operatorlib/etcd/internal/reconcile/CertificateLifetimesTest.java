@@ -174,7 +174,8 @@ final class CertificateLifetimesTest {
             cluster.pods.put(
                     member,
                     ClusterFixture.running(
-                            new MemberPod(seen, cluster.record(), MemberTemplate.of(seen)).seed(member)));
+                            new MemberPod(seen, cluster.record(), MemberTemplate.of(seen), ClusterFixture.INITIAL_DATA)
+                                    .seed(member)));
             trusted.put(member, secret(member).authorities());
         }
 

@@ -20,6 +20,7 @@ import io.operatorlib.Step;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
@@ -30,6 +31,7 @@ import io.operatorlib.etcd.internal.pods.MemberVolume;
 import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
+import io.operatorlib.etcd.internal.restore.SnapshotData;
 import io.operatorlib.etcd.internal.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.tls.IssuedSecret;
@@ -46,6 +48,9 @@ import java.util.stream.Stream;
 /** The observed state of a cluster named db. Tests start from a running cluster of three members and change it. */
 public final class ClusterFixture {
     static final List<String> SEEDS = List.of("db-a", "db-b", "db-c");
+
+    /** Renders the init containers from the bootstrap record, which has the image. */
+    public static final InitialData INITIAL_DATA = new SnapshotData(Optional.empty());
 
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -152,7 +157,7 @@ public final class ClusterFixture {
     }
 
     public MemberPod pod() {
-        return new MemberPod(seen(), record());
+        return new MemberPod(seen(), record(), INITIAL_DATA);
     }
 
     public String url(String member) {

@@ -12,7 +12,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.pods.MemberPod;
 import io.operatorlib.etcd.internal.spec.ClusterStatus;
@@ -70,7 +70,7 @@ final class RestoredClusterTest {
         var pod = created(V1Pod.class).get(0).getSpec();
         assertThat(pod.getInitContainers())
                 .extracting(V1Container::getName)
-                .containsExactly(SeedRestore.FETCH, SeedRestore.RESTORE, SeedRestore.FINISH);
+                .containsExactly(InitialData.FETCH, InitialData.RESTORE, InitialData.FINISH);
         assertThat(pod.getInitContainers().get(0).getArgs())
                 .containsSequence("--from", "s3://backups/etcd", "--cluster", "ns/db", "--max-version", "3.6");
         assertThat(pod.getInitContainers().get(1).getImage()).endsWith("etcd:v3.6.16");
@@ -88,14 +88,14 @@ final class RestoredClusterTest {
         var record = BootstrapRecord.read(map);
         String seed = record.seeds().get(0);
         assertThat(record.restores(seed)).isTrue();
-        assertThat(new MemberPod(cluster.seen(), record)
+        assertThat(new MemberPod(cluster.seen(), record, ClusterFixture.INITIAL_DATA)
                         .restored(seed)
                         .getSpec()
                         .getInitContainers())
                 .as("a new pod before the cluster has formed")
                 .hasSize(3);
         var formed = record.asFormed(Map.of(), List.of(seed));
-        assertThat(new MemberPod(cluster.seen(), formed)
+        assertThat(new MemberPod(cluster.seen(), formed, ClusterFixture.INITIAL_DATA)
                         .restored(seed)
                         .getSpec()
                         .getInitContainers())
@@ -121,7 +121,7 @@ final class RestoredClusterTest {
                 .phase("Pending")
                 .addInitContainerStatusesItem(
                         new V1ContainerStatus()
-                                .name(SeedRestore.FETCH)
+                                .name(InitialData.FETCH)
                                 .state(new V1ContainerState()
                                         .waiting(new V1ContainerStateWaiting().reason("CrashLoopBackOff")))
                                 .lastState(

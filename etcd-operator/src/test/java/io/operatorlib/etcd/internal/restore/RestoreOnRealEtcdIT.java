@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.etcd.MemberIds;
+import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.backup.SeedRestore;
 import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
@@ -129,8 +130,8 @@ final class RestoreOnRealEtcdIT {
         var restore = new SeedRestore(
                 "operator", Objects.requireNonNull(cluster.seen().spec().restoreFrom()));
         var record = BootstrapRecord.of(
-                cluster.seen(), List.of(SEED), "token", MemberTemplate.of(cluster.seen()), Optional.of(restore));
-        return new MemberPod(cluster.seen(), record).seed(SEED);
+                cluster.seen(), List.of(SEED), "token", MemberTemplate.of(cluster.seen()), Optional.of(restore.json()));
+        return new MemberPod(cluster.seen(), record, ClusterFixture.INITIAL_DATA).seed(SEED);
     }
 
     /** The command line of a container, with the folders and addresses of this test. */
@@ -148,7 +149,7 @@ final class RestoreOnRealEtcdIT {
     private void initialize(V1Pod pod) throws Exception {
         for (V1Container container : pod.getSpec().getInitContainers()) {
             var command = new ArrayList<>(command(container));
-            if (container.getName().equals(SeedRestore.RESTORE)) {
+            if (container.getName().equals(InitialData.RESTORE)) {
                 command.set(0, program(command.get(0)));
                 assertThat(start("etcdutl.log", command).waitFor())
                         .as(Files.readString(work.resolve("etcdutl.log")))

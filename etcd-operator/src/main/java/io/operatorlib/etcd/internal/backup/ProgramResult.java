@@ -8,11 +8,23 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The result of the program that takes a snapshot, as its container's termination message has it. */
-sealed interface SnapshotResult {
+/**
+ * The result of a container that runs the operator's image, read from its termination message. The init containers of a member and
+ * the Jobs of backups use the same format.
+ */
+public sealed interface ProgramResult {
 
-    /** The snapshot is stored. */
-    record Stored(BackupStatus.Snapshot snapshot) implements SnapshotResult {}
+    /** The snapshot is stored, in a store or on the volume of a member. */
+    record Stored(
+            String key,
+            @Nullable Long sizeBytes,
+            @Nullable Long revision,
+            @Nullable String sha256,
+            @Nullable String version,
+            @Nullable Instant takenAt,
+            boolean verified,
+            @Nullable String verification)
+            implements ProgramResult {}
 
     /**
      * There is no snapshot.
@@ -20,7 +32,7 @@ sealed interface SnapshotResult {
      * @param reason one word in CamelCase
      * @param message with what to do
      */
-    record Failed(String reason, String message) implements SnapshotResult {}
+    record Failed(String reason, String message) implements ProgramResult {}
 
     /** The reason of a failure that the program did not explain, for example because it ran out of memory. */
     String NO_RESULT = "SnapshotFailed";
@@ -47,7 +59,7 @@ sealed interface SnapshotResult {
             @Nullable String message) {}
 
     /** Reads a termination message: the last line that is a result counts, since the text may be the end of the log. */
-    static SnapshotResult read(String text) {
+    static ProgramResult read(String text) {
         var lines = text.strip().lines().toList();
         for (int i = lines.size() - 1; i >= 0; i--) {
             var result = line(lines.get(i).strip());
@@ -63,7 +75,7 @@ sealed interface SnapshotResult {
                         : end.substring(Math.max(0, end.length() - LONGEST_MESSAGE)));
     }
 
-    private static Optional<SnapshotResult> line(String text) {
+    private static Optional<ProgramResult> line(String text) {
         if (!text.startsWith("{")) {
             return Optional.empty();
         }
@@ -74,7 +86,7 @@ sealed interface SnapshotResult {
             return Optional.empty();
         }
         if (line.key() != null) {
-            return Optional.of(new Stored(new BackupStatus.Snapshot(
+            return Optional.of(new Stored(
                     line.key(),
                     line.sizeBytes(),
                     line.revision(),
@@ -82,7 +94,7 @@ sealed interface SnapshotResult {
                     line.version(),
                     time(line.takenAt()),
                     Boolean.TRUE.equals(line.verified()),
-                    line.verification())));
+                    line.verification()));
         }
         String reason = line.reason();
         if (reason == null) {

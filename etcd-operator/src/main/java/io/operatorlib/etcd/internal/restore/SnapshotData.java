@@ -1,0 +1,46 @@
+package io.operatorlib.etcd.internal.restore;
+
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.operatorlib.Meta;
+import io.operatorlib.etcd.internal.backup.InitialData;
+import io.operatorlib.etcd.internal.backup.OperatorImage;
+import io.operatorlib.etcd.internal.backup.SeedRestore;
+import io.operatorlib.etcd.internal.spec.ClusterSpec;
+import java.util.Optional;
+
+/**
+ * Gives a new cluster the data of the snapshot in {@code spec.restoreFrom}. The bootstrap record has a {@link SeedRestore} in JSON.
+ *
+ * @param operatorImage has the program that fetches snapshots; empty if it is not known
+ */
+public record SnapshotData(Optional<String> operatorImage) implements InitialData {
+    @Override
+    public Optional<String> problem(ClusterSpec spec) {
+        return Optional.ofNullable(spec.restoreFrom()).flatMap(from -> SeedRestore.problem(from, spec.version()));
+    }
+
+    @Override
+    public Optional<String> unavailable(ClusterSpec spec) {
+        return spec.restoreFrom() != null && operatorImage.isEmpty()
+                ? Optional.of(OperatorImage.UNKNOWN)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> source(ClusterSpec spec) {
+        return Optional.ofNullable(spec.restoreFrom())
+                .map(from -> new SeedRestore(operatorImage.orElseThrow(), from).json());
+    }
+
+    @Override
+    public boolean matches(Optional<String> recorded, ClusterSpec spec) {
+        return recorded.map(SeedRestore::parse)
+                .map(SeedRestore::source)
+                .equals(Optional.ofNullable(spec.restoreFrom()));
+    }
+
+    @Override
+    public void addTo(V1PodSpec pod, String recorded, Meta cluster, String version, Seed seed) {
+        SeedRestore.parse(recorded).addTo(pod, cluster, version, seed);
+    }
+}

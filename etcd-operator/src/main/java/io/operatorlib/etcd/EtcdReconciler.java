@@ -8,15 +8,15 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Resource;
+import io.operatorlib.etcd.internal.cluster.membership.Survivors;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
+import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
-import io.operatorlib.etcd.internal.membership.Survivors;
-import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.tls.IssuedSecret;
-import io.operatorlib.etcd.internal.tls.NamedSecrets;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.operatorlib.etcd;
 
-import static io.operatorlib.etcd.internal.client.EtcdErrors.call;
+import static io.operatorlib.etcd.internal.cluster.client.EtcdErrors.call;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
@@ -20,15 +20,15 @@ import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Status;
-import io.operatorlib.etcd.internal.client.Alarms;
-import io.operatorlib.etcd.internal.client.Answer;
-import io.operatorlib.etcd.internal.client.AuthClient;
-import io.operatorlib.etcd.internal.client.EtcdChannels;
-import io.operatorlib.etcd.internal.client.EtcdErrors;
-import io.operatorlib.etcd.internal.client.EtcdVersions;
-import io.operatorlib.etcd.internal.client.Logins;
-import io.operatorlib.etcd.internal.client.Target;
-import io.operatorlib.etcd.internal.client.UpgradePreparation;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
+import io.operatorlib.etcd.internal.cluster.client.Answer;
+import io.operatorlib.etcd.internal.cluster.client.AuthClient;
+import io.operatorlib.etcd.internal.cluster.client.EtcdChannels;
+import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.client.EtcdVersions;
+import io.operatorlib.etcd.internal.cluster.client.Logins;
+import io.operatorlib.etcd.internal.cluster.client.Target;
+import io.operatorlib.etcd.internal.cluster.client.UpgradePreparation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

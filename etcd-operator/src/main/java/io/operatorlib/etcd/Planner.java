@@ -2,7 +2,7 @@ package io.operatorlib.etcd;
 
 import static io.operatorlib.etcd.MemberState.*;
 
-import io.operatorlib.etcd.internal.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Rule;
-import io.operatorlib.etcd.internal.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

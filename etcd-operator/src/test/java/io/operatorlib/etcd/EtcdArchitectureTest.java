@@ -4,35 +4,45 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableList;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.operatorlib.etcd.internal.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.membership.MembershipActionHandler;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.membership.Survivors;
+import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.coreos.ManifestText;
 import io.operatorlib.etcd.internal.coreos.ManifestYaml;
-import io.operatorlib.etcd.internal.membership.Quorum;
-import io.operatorlib.etcd.internal.membership.Survivors;
-import io.operatorlib.etcd.internal.reconcile.MembershipActionHandler;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
-import io.operatorlib.etcd.internal.reconcile.RestoredMember;
-import io.operatorlib.etcd.internal.reconcile.VersionObserver;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
+import io.operatorlib.etcd.internal.restore.RestoredMember;
+import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
-import io.operatorlib.etcd.internal.users.Users;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The structure of the etcd operator: which packages and classes may depend on which. */
+/**
+ * The structure of the etcd operator: which packages and classes may depend on which.
+ *
+ * <p>The core runs a cluster and knows no feature. Each feature is one package tree on top of the core. Only the composition knows
+ * all features.
+ */
 final class EtcdArchitectureTest {
     private static final String ROOT = "io.operatorlib.etcd";
 
@@ -41,32 +51,42 @@ final class EtcdArchitectureTest {
             .importPackages(ROOT);
 
     /**
-     * Each package may depend on those before it. The public types of {@link #ROOT} are not in this order: internal packages
-     * use them, and {@link #USERS_OF_INTERNAL_PACKAGES} call internal packages.
+     * The parts of the operator, each with the package trees that it consists of. The public types of {@link #ROOT} belong to no
+     * part: all parts use them, and {@link #USERS_OF_INTERNAL_PACKAGES} call internal packages.
      */
-    private static final List<String> ORDER = List.of(
-            "backup",
-            "internal.spec",
-            "internal.naming",
-            "internal.tls",
-            "internal.backup",
-            "internal.client",
-            "internal.snapshot.content",
-            "internal.snapshot.store",
-            "internal.snapshot",
-            "internal.restore",
-            "internal.bootstrap",
-            "internal.pods",
-            "internal.membership",
-            "internal.certificates",
-            "internal.users",
-            "internal.rollout",
-            "internal.conversion",
-            "legacy",
-            "internal.coreos",
-            "internal.reconcile",
-            "internal.recovery",
-            "internal.operator");
+    private enum Part {
+        CORE("internal.cluster"),
+        SECURITY("internal.security"),
+        SNAPSHOT_PROGRAM("internal.snapshot"),
+        BACKUP("internal.backup"),
+        RESTORE("internal.restore"),
+        // the public package backup has only the types in the signatures of the public conversions
+        COREOS("internal.coreos", "legacy", "backup"),
+        COMPOSITION("internal.reconcile", "internal.operator");
+
+        private final ImmutableList<String> trees;
+
+        Part(String... trees) {
+            this.trees = ImmutableList.copyOf(trees);
+        }
+
+        static Optional<Part> of(JavaClass type) {
+            String name = type.getBaseComponentType().getPackageName() + ".";
+            return Stream.of(values())
+                    .filter(part -> part.trees.stream().anyMatch(tree -> name.startsWith(ROOT + "." + tree + ".")))
+                    .findFirst();
+        }
+    }
+
+    /** The other parts on which each part may depend. A restore reads the snapshots that a backup has stored. */
+    private static final Map<Part, Set<Part>> MAY_USE = Map.of(
+            Part.CORE, Set.of(),
+            Part.SECURITY, Set.of(Part.CORE),
+            Part.SNAPSHOT_PROGRAM, Set.of(Part.CORE),
+            Part.BACKUP, Set.of(Part.CORE),
+            Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM),
+            Part.COREOS, Set.of(Part.CORE),
+            Part.COMPOSITION, Set.of(Part.values()));
 
     private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES = Set.of(
             EtcdClusterSpec.class,
@@ -105,28 +125,33 @@ final class EtcdArchitectureTest {
     }
 
     @Test
-    void packagesDependOnlyOnThoseBeforeThem() {
+    void everyPackageBelongsToTheCoreAFeatureOrTheComposition() {
+        assertThat(CLASSES)
+                .filteredOn(type ->
+                        !type.getPackageName().equals(ROOT) && Part.of(type).isEmpty())
+                .as("classes of packages that are in no Part")
+                .isEmpty();
+    }
+
+    @Test
+    void featuresDependOnTheCoreAndTheCoreOnNoFeature() {
         var wrong = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
-            String from = packageBelowRoot(type);
-            if (from.isEmpty()) {
-                continue;
-            }
-            assertThat(ORDER).as("give the new package its place in ORDER").contains(from);
-            for (var dependency : type.getDirectDependenciesFromSelf()) {
-                String to = packageBelowRoot(dependency.getTargetClass());
-                if (ORDER.indexOf(to) > ORDER.indexOf(from)) {
-                    wrong.add(dependency.getDescription());
+            Part.of(type).ifPresent(from -> {
+                for (var dependency : type.getDirectDependenciesFromSelf()) {
+                    Part.of(dependency.getTargetClass())
+                            .filter(to -> to != from
+                                    && !MAY_USE.getOrDefault(from, Set.of()).contains(to))
+                            .ifPresent(to -> wrong.add(from + " uses " + to + ": " + dependency.getDescription()));
                 }
-            }
+            });
         }
         assertThat(wrong).isEmpty();
     }
 
-    /** The package without its prefix; empty for {@link #ROOT} and for packages outside the operator. */
-    private static String packageBelowRoot(JavaClass type) {
-        String name = type.getBaseComponentType().getPackageName();
-        return name.startsWith(ROOT + ".") ? name.substring(ROOT.length() + 1) : "";
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.operatorlib.quickstart;
 
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.LocalClusterOptions;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;

@@ -1,6 +1,6 @@
 package io.operatorlib.etcd.legacy;
 
-import io.operatorlib.etcd.internal.conversion.JsonTree;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.operatorlib.etcd.model;
 
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.auth.ModelAuth;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.model;
 
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.sim;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.model.ModelContainerRuntime;

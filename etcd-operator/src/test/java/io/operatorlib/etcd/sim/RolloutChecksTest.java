@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.Gson;
-import io.operatorlib.etcd.internal.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.internal.json.Json;

@@ -7,7 +7,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.etcd.AllVersions;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdOperator;
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.etcd.model.ModelEtcdClient;

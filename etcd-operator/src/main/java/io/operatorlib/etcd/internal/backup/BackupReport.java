@@ -4,6 +4,7 @@ import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -23,7 +23,7 @@ import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Observed;
-import io.operatorlib.etcd.internal.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The pods get no token for the API server, so that they have no permissions there. Their result is their termination
  * message.
  */
-final class BackupResources {
+public final class BackupResources {
     static final String CONTAINER = "snapshot";
 
     /** The key of the EtcdCluster in the ConfigMap. */
@@ -182,7 +182,7 @@ final class BackupResources {
     }
 
     /** A container of the operator's image that runs the snapshot program. */
-    static V1Container program(String name, String image, List<String> arguments) {
+    public static V1Container program(String name, String image, List<String> arguments) {
         return new V1Container()
                 .name(name)
                 .image(image)

@@ -6,8 +6,8 @@ import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Minimum;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.backup.EtcdBackupSpec;
-import io.operatorlib.etcd.internal.spec.SnapshotVolume;
-import io.operatorlib.etcd.internal.spec.StoreSpec;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
+import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

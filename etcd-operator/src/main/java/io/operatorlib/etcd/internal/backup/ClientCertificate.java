@@ -5,9 +5,9 @@ import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
-import io.operatorlib.etcd.internal.spec.TlsSpec;
-import io.operatorlib.etcd.internal.spec.TlsSpec.Files;
-import io.operatorlib.etcd.internal.tls.SecretNames;
+import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
 
 /**
  * The client certificate with which a container of the snapshot program asks etcd.
@@ -28,7 +28,7 @@ public record ClientCertificate(String secret, Files files) {
     }
 
     /** Mounts the Secret. The program reads the variables of etcdctl. */
-    void mount(V1Container container) {
+    public void mount(V1Container container) {
         container
                 .addEnvItem(variable("ETCDCTL_CACERT", files.authorities()))
                 .addEnvItem(variable("ETCDCTL_CERT", files.certificate()))
@@ -42,7 +42,7 @@ public record ClientCertificate(String secret, Files files) {
     }
 
     /** The volume that {@link #mount} needs in the pod. */
-    V1Volume volume(boolean optional) {
+    public V1Volume volume(boolean optional) {
         return new V1Volume()
                 .name(VOLUME)
                 .secret(new V1SecretVolumeSource().secretName(secret).optional(optional ? true : null));

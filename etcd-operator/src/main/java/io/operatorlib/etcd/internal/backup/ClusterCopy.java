@@ -10,7 +10,7 @@ import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Selection;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -8,8 +8,8 @@ import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
-import io.operatorlib.etcd.internal.spec.SnapshotVolume;
-import io.operatorlib.etcd.internal.spec.StoreSpec;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
+import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,7 @@ public record SnapshotAccess(
     }
 
     /** The URL of the place. */
-    String url() {
+    public String url() {
         if (volume == null) {
             return "s3://" + path();
         }
@@ -95,7 +95,7 @@ public record SnapshotAccess(
     }
 
     /** The arguments besides the URL. */
-    List<String> options() {
+    public List<String> options() {
         var options = new ArrayList<String>();
         endpoint().ifPresent(url -> options.addAll(List.of("--s3-endpoint", url)));
         if (store != null && store.region() != null) {
@@ -124,7 +124,7 @@ public record SnapshotAccess(
      * Gives a container the credentials and the volume. A Secret has either keys or files, so each of them is optional: the
      * program tells which are missing.
      */
-    void mount(V1Container container) {
+    public void mount(V1Container container) {
         if (volume != null) {
             container.addVolumeMountsItem(new V1VolumeMount().name(VOLUME).mountPath(MOUNT));
         }
@@ -145,7 +145,7 @@ public record SnapshotAccess(
     }
 
     /** Gives a container the user for etcd that is in a Secret. */
-    static void addUser(V1Container container, String secret) {
+    public static void addUser(V1Container container, String secret) {
         container
                 .addEnvItem(variable("ETCDCTL_USER", secret, "username", false))
                 .addEnvItem(variable("ETCDCTL_PASSWORD", secret, "password", false));
@@ -161,7 +161,7 @@ public record SnapshotAccess(
     }
 
     /** The volumes that {@link #mount} needs in the pod. */
-    List<V1Volume> volumes() {
+    public List<V1Volume> volumes() {
         var volumes = new ArrayList<V1Volume>();
         if (volume != null) {
             volumes.add(new V1Volume()

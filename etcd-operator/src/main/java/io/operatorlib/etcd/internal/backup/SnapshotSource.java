@@ -4,7 +4,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

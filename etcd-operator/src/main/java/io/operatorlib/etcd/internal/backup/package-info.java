@@ -1,4 +1,4 @@
-/** Backups of etcd clusters: the resource {@code EtcdBackup}, and the Jobs and CronJobs that take snapshots. */
+/** Backups: the resource {@code EtcdBackup}, the Jobs and CronJobs that take snapshots, and the snapshot before an upgrade. */
 @NullMarked
 package io.operatorlib.etcd.internal.backup;
 

@@ -2,8 +2,8 @@ package io.operatorlib.etcd.internal.coreos;
 
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Observed;
-import io.operatorlib.etcd.internal.naming.Labels;
-import io.operatorlib.etcd.internal.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.coreos;
 
-import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.membership.Quorum;
-import io.operatorlib.etcd.internal.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.legacy.Trees;
 import java.util.ArrayList;
 import java.util.List;

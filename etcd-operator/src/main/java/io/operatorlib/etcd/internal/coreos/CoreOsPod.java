@@ -1,6 +1,6 @@
 package io.operatorlib.etcd.internal.coreos;
 
-import io.operatorlib.etcd.internal.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.legacy.Trees;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.operatorlib.etcd.internal.coreos;
 
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.conversion.JsonTree;
-import io.operatorlib.etcd.internal.spec.SpecCheck;
-import io.operatorlib.etcd.internal.spec.UnsupportedLegacyFields;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.spec.UnsupportedLegacyFields;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import io.operatorlib.etcd.legacy.BackupConversion;
 import io.operatorlib.etcd.legacy.ClusterConversion;
 import io.operatorlib.etcd.legacy.Trees;

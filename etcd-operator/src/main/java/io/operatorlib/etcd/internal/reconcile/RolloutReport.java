@@ -1,9 +1,10 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.rollout.Rollout;
-import io.operatorlib.etcd.internal.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
 import java.util.Optional;
 
 /** Reports the progress of a rollout in the status. */

@@ -1,4 +1,4 @@
-/** One reconcile of an etcd cluster: observe, decide, plan, report, and change the membership. */
+/** One reconcile of an {@code EtcdCluster}: combines the steps of the core with those of the features, and reports the result. */
 @NullMarked
 package io.operatorlib.etcd.internal.reconcile;
 

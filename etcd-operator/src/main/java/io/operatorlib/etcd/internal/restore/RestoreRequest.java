@@ -7,7 +7,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;

@@ -2,10 +2,9 @@ package io.operatorlib.etcd.internal.restore;
 
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.operatorlib.Meta;
-import io.operatorlib.etcd.internal.backup.InitialData;
 import io.operatorlib.etcd.internal.backup.OperatorImage;
-import io.operatorlib.etcd.internal.backup.SeedRestore;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.Optional;
 
 /**

@@ -1,4 +1,7 @@
-/** The steps of a restore that the operator's program does in the pod of a new cluster's first member. */
+/**
+ * Restores: the resource {@code EtcdRestore}, the steps that replace a cluster's data, {@code spec.restoreFrom}, and the
+ * command {@code restore} that init containers run.
+ */
 @NullMarked
 package io.operatorlib.etcd.internal.restore;
 

@@ -12,7 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
-import io.operatorlib.etcd.internal.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.tls.Certificate;

@@ -10,7 +10,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.operatorlib.etcd.EtcdException;
-import io.operatorlib.etcd.internal.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.net.URI;

@@ -20,22 +20,22 @@ import io.operatorlib.Step;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.Membership;
-import io.operatorlib.etcd.internal.backup.InitialData;
-import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.Survivors;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
+import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
+import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
-import io.operatorlib.etcd.internal.membership.Survivors;
-import io.operatorlib.etcd.internal.naming.Labels;
-import io.operatorlib.etcd.internal.pods.MemberPod;
-import io.operatorlib.etcd.internal.pods.MemberVolume;
-import io.operatorlib.etcd.internal.pods.PodView;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.SnapshotData;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.tls.IssuedSecret;
-import io.operatorlib.etcd.internal.tls.NamedSecrets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,38 +47,38 @@ import java.util.stream.Stream;
 
 /** The observed state of a cluster named db. Tests start from a running cluster of three members and change it. */
 public final class ClusterFixture {
-    static final List<String> SEEDS = List.of("db-a", "db-b", "db-c");
+    public static final List<String> SEEDS = List.of("db-a", "db-b", "db-c");
 
     /** Renders the init containers from the bootstrap record, which has the image. */
     public static final InitialData INITIAL_DATA = new SnapshotData(Optional.empty());
 
-    static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+    public static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private ClusterSpec spec;
     private final MemberTemplate template;
-    final Map<String, V1Pod> pods = new TreeMap<>();
-    final Map<String, V1PersistentVolumeClaim> claims = new TreeMap<>();
-    final List<V1ConfigMap> maps = new ArrayList<>();
-    Survivors survivors = Survivors.NONE;
-    final List<RestoreRequest> requests = new ArrayList<>();
+    public final Map<String, V1Pod> pods = new TreeMap<>();
+    public final Map<String, V1PersistentVolumeClaim> claims = new TreeMap<>();
+    public final List<V1ConfigMap> maps = new ArrayList<>();
+    public Survivors survivors = Survivors.NONE;
+    public final List<RestoreRequest> requests = new ArrayList<>();
     final List<CoreOsOperator> coreOsOperators = new ArrayList<>();
     final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
     final Map<String, String> releases = new TreeMap<>();
-    long generation = 1;
-    Instant now = NOW;
+    public long generation = 1;
+    public Instant now = NOW;
     List<String> alarms = List.of();
-    ExternalState<Membership> fact = ExternalState.unknown("no member serves");
-    ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
+    public ExternalState<Membership> fact = ExternalState.unknown("no member serves");
+    public ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
     Outcome lastOutcome = new Outcome.None();
-    final List<IssuedSecret> secrets = new ArrayList<>();
-    ExternalState<NamedSecrets> named = ExternalState.unknown("no Secret was read");
+    public final List<IssuedSecret> secrets = new ArrayList<>();
+    public ExternalState<NamedSecrets> named = ExternalState.unknown("no Secret was read");
 
     public ClusterFixture(String spec) {
         this(spec, Optional.empty());
     }
 
     /** @param trust identifies the authorities that the members trust */
-    ClusterFixture(String spec, Optional<String> trust) {
+    public ClusterFixture(String spec, Optional<String> trust) {
         this.spec = parse(spec);
         this.template = MemberTemplate.of(this.spec, trust);
     }
@@ -88,13 +88,13 @@ public final class ClusterFixture {
         return new Gson().fromJson(json.replace('\'', '"'), ClusterSpec.class);
     }
 
-    ClusterFixture edited(String json) {
+    public ClusterFixture edited(String json) {
         spec = parse(json);
         return this;
     }
 
     /** Requests a restore; the spec has single quotation marks. */
-    void restored(String spec) {
+    public void restored(String spec) {
         requests.add(new RestoreRequest(
                 "ns",
                 "r-restore",
@@ -110,7 +110,7 @@ public final class ClusterFixture {
     }
 
     /** Three members that have formed a cluster. */
-    ClusterFixture formed() {
+    public ClusterFixture formed() {
         SEEDS.forEach(seed -> pods.put(seed, running(pod().seed(seed))));
         if (template.persistent() != null) {
             SEEDS.forEach(seed -> claims.put(seed, observed(MemberVolume.claim(seen(), record(), template, seed))));
@@ -126,7 +126,7 @@ public final class ClusterFixture {
     }
 
     /** etcd answers: the members that have a pod serve, and the others are silent. */
-    ClusterFixture known() {
+    public ClusterFixture known() {
         var members = SEEDS.stream()
                 .map(seed -> new Membership.Member(
                         MemberIds.member(url(seed), "token"),
@@ -196,12 +196,12 @@ public final class ClusterFixture {
                 .build();
     }
 
-    Plan<ClusterStatus> plan() {
+    public Plan<ClusterStatus> plan() {
         return ClusterReconciler.plan(seen());
     }
 
     /** The plan's steps as text, without those that apply Services and the PodDisruptionBudget. */
-    List<String> steps() {
+    public List<String> steps() {
         return plan().steps().stream().flatMap(ClusterFixture::words).toList();
     }
 
@@ -219,13 +219,13 @@ public final class ClusterFixture {
         return step instanceof Step.Perform perform ? Stream.of(perform.act().toString()) : Stream.of();
     }
 
-    String reason(String type) {
+    public String reason(String type) {
         return condition(type)
                 .map(condition -> condition.status().text() + " " + condition.reason())
                 .orElse("none");
     }
 
-    String message(String type) {
+    public String message(String type) {
         return condition(type).map(Condition::message).orElse("none");
     }
 
@@ -236,7 +236,7 @@ public final class ClusterFixture {
     }
 
     /** A rendered pod as the API server returns it once it runs. */
-    static V1Pod running(V1Pod rendered) {
+    public static V1Pod running(V1Pod rendered) {
         rendered.getSpec().setSchedulingGates(null);
         rendered.getSpec().setNodeName("node");
         rendered.getMetadata().putLabelsItem(Labels.ROLE, Labels.VOTER);
@@ -247,7 +247,7 @@ public final class ClusterFixture {
                         .addConditionsItem(new V1PodCondition().type("Ready").status("True")));
     }
 
-    static V1Pod observed(V1Pod rendered) {
+    public static V1Pod observed(V1Pod rendered) {
         identify(rendered.getMetadata());
         return rendered;
     }

@@ -3,7 +3,7 @@ package io.operatorlib.etcd.model.auth;
 import io.operatorlib.Permission;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
-import io.operatorlib.etcd.internal.client.Logins;
+import io.operatorlib.etcd.internal.cluster.client.Logins;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

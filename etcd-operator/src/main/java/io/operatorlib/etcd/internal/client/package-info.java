@@ -1,5 +1,0 @@
-/** Connections to etcd members, and the meaning of the errors that etcd returns. */
-@NullMarked
-package io.operatorlib.etcd.internal.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,244 @@
+package io.operatorlib.etcd.internal.cluster.bootstrap;
+
+import com.google.gson.Gson;
+import com.google.gson.reflect.TypeToken;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.MemberIds;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a cluster's bootstrap, which must happen only once. It is stored in the ConfigMap {@code <cluster>-latch}
+ * before the first pod exists, and names the seed members, their token, and the IDs that etcd will give them. The flag
+ * {@code --initial-cluster-state=new} is rendered from this record and from nothing else.
+ *
+ * <p><b>Flow.</b> <em>created</em>: the pods of the seed members are created with a scheduling gate → <em>armed</em>: all of
+ * these pods exist, and their UIDs are recorded; only then are the gates removed, so a seed member whose pod is missing from
+ * now on has lost its data → <em>formed</em>: etcd answered a quorum read; the names of the voting members are recorded. If
+ * the spec is corrected while no quorum can have been reached, the bootstrap is <em>wiped</em>: its pods, then its volumes,
+ * then this ConfigMap are deleted, and another bootstrap follows with a new token. <em>hibernating</em> is recorded before
+ * the first pod is deleted for hibernation.
+ *
+ * <p><b>Guarantees.</b> The data cannot change, because the ConfigMap is immutable; later states are annotations. A cluster
+ * that has formed is never bootstrapped again.
+ *
+ * @param token the value of {@code --initial-cluster-token}, unique to this bootstrap
+ * @param clusterId the ID that etcd will give the cluster
+ * @param seeds the names of the first members, ascending
+ * @param template the part of the spec from which the seed members are created
+ * @param armed the UIDs of the seed members' pods by their names; empty until the record is armed
+ * @param formed the names of the voting members when etcd last answered; empty until it has answered once
+ * @param rollouts what changes of the members need to know
+ * @param restore the source of the data with which the only seed member starts, in the format of the restore feature;
+ *     empty if the cluster starts without data
+ */
+public record BootstrapRecord(
+        String token,
+        long clusterId,
+        List<String> seeds,
+        MemberTemplate template,
+        Map<String, String> armed,
+        List<String> formed,
+        boolean wiping,
+        boolean hibernating,
+        RolloutState rollouts,
+        Optional<String> restore) {
+
+    public static final String ARMED = EtcdCluster.GROUP + "/armed";
+    public static final String FORMED = EtcdCluster.GROUP + "/formed";
+    public static final String WIPING = EtcdCluster.GROUP + "/wiping";
+    public static final String HIBERNATING = EtcdCluster.GROUP + "/hibernating";
+
+    /** The cluster version on which all members last agreed, for example {@code 3.6}. */
+    public static final String CLUSTER_VERSION = EtcdCluster.GROUP + "/cluster-version";
+
+    /** The generation of a spec whose edits an earlier release of the operator has refused. */
+    public static final String REFUSED = EtcdCluster.GROUP + "/refused-generation";
+
+    /** Tells this format from that of releases which refused edits of the members; those have no such key. */
+    private static final String FORMAT = "format";
+
+    /** The key of {@link #restore} in the data. */
+    public static final String RESTORE = "restore";
+
+    /** The data of the record after a restore, instead of that in the ConfigMap, which cannot change. */
+    public static final String RESTORED_DATA = EtcdCluster.GROUP + "/restored-data";
+
+    private static final String VERSION_PREFIX = "3.";
+
+    private static final Gson GSON = new Gson();
+
+    /**
+     * What changes of the members need to know while etcd does not answer.
+     *
+     * @param known whether this release of the operator, or a later one, has seen the cluster before
+     * @param minor the minor version on which all members last agreed: 6 for version 3.6
+     * @param refusedGeneration the generation of a spec whose edits an earlier release of the operator has refused. They are
+     *     not carried out until the spec is edited again, so that an update of the operator alone restarts no member
+     */
+    public record RolloutState(boolean known, Optional<Integer> minor, Optional<Long> refusedGeneration) {
+        /** The state of a new cluster. */
+        public static final RolloutState NEW = new RolloutState(true, Optional.empty(), Optional.empty());
+    }
+
+    /** The name of the ConfigMap of a cluster with this name. */
+    public static String configMapName(String cluster) {
+        return cluster + "-latch";
+    }
+
+    /** The record of a bootstrap that is about to begin. */
+    public static BootstrapRecord of(Observed<?, ?> seen, List<String> seeds, String token, MemberTemplate template) {
+        return of(seen, seeds, token, template, Optional.empty());
+    }
+
+    /** The record of a bootstrap that is about to begin, with the data of a snapshot. */
+    public static BootstrapRecord of(
+            Observed<?, ?> seen, List<String> seeds, String token, MemberTemplate template, Optional<String> restore) {
+        var sorted = seeds.stream().sorted().toList();
+        var ids = sorted.stream()
+                .map(seed -> MemberIds.member(template.peerUrl(seen.meta(), seed), token))
+                .toList();
+        return new BootstrapRecord(
+                token,
+                MemberIds.cluster(ids),
+                sorted,
+                template,
+                Map.of(),
+                List.of(),
+                false,
+                false,
+                RolloutState.NEW,
+                restore);
+    }
+
+    /** The ConfigMap of the observed cluster; empty if there is none, or if it is being deleted. */
+    public static Optional<V1ConfigMap> find(Observed<?, ?> seen) {
+        return seen.owned(V1ConfigMap.class, configMapName(seen.meta().name()))
+                .filter(map -> Objects.requireNonNull(map.getMetadata()).getDeletionTimestamp() == null);
+    }
+
+    public static BootstrapRecord read(V1ConfigMap map) {
+
+        var annotations = Optional.ofNullable(
+                        Objects.requireNonNull(map.getMetadata()).getAnnotations())
+                .orElse(Map.of());
+        var data = annotations.containsKey(RESTORED_DATA)
+                ? parsed(annotations.get(RESTORED_DATA))
+                : Objects.requireNonNull(map.getData(), "the ConfigMap of the bootstrap record has no data");
+        return new BootstrapRecord(
+                text(data, "token"),
+                Long.parseUnsignedLong(text(data, "clusterId"), 16),
+                names(text(data, "seeds")),
+                MemberTemplate.parse(text(data, "template")),
+                parsed(annotations.get(ARMED)),
+                names(annotations.getOrDefault(FORMED, "")),
+                annotations.containsKey(WIPING),
+                annotations.containsKey(HIBERNATING),
+                rollouts(data, annotations),
+                Optional.ofNullable(data.get(RESTORE)));
+    }
+
+    private static RolloutState rollouts(Map<String, String> data, Map<String, String> annotations) {
+        var minor = Optional.ofNullable(annotations.get(CLUSTER_VERSION))
+                .map(version -> Integer.valueOf(version.substring(VERSION_PREFIX.length())));
+        return new RolloutState(
+                data.containsKey(FORMAT) || minor.isPresent(),
+                // an earlier release recorded 3.0, which etcd shows until it has decided
+                minor.filter(decided -> decided > 0),
+                Optional.ofNullable(annotations.get(REFUSED)).map(Long::valueOf));
+    }
+
+    /**
+     * A merge patch that records the cluster version.
+     *
+     * @param refusedGeneration the generation of a spec whose edits an earlier release of the operator has refused
+     */
+    public static Map<String, ?> clusterVersion(int minor, Optional<Long> refusedGeneration) {
+        var annotations = new TreeMap<String, String>();
+        annotations.put(CLUSTER_VERSION, VERSION_PREFIX + minor);
+        refusedGeneration.ifPresent(generation -> annotations.put(REFUSED, generation.toString()));
+        return Map.of("metadata", Map.of("annotations", annotations));
+    }
+
+    /** The ConfigMap to create. It has annotations from the start only if it describes a cluster that exists already. */
+    public V1ConfigMap configMap(Observed<?, ?> seen) {
+        var data = new TreeMap<String, String>();
+        data.put("cluster-uid", seen.meta().uid());
+        data.put("token", token);
+        data.put("clusterId", Long.toHexString(clusterId));
+        data.put("seeds", String.join(" ", seeds));
+        data.put("template", template.json());
+        data.put(FORMAT, "2");
+        restore.ifPresent(source -> data.put(RESTORE, source));
+        for (String seed : seeds) {
+            String url = template.peerUrl(seen.meta(), seed);
+            data.put(seed, url + " " + Long.toHexString(MemberIds.member(url, token)));
+        }
+        var meta = seen.ownedMeta(configMapName(seen.meta().name())).labels(Labels.of(seen.meta()));
+        if (!armed.isEmpty()) {
+            meta.putAnnotationsItem(ARMED, GSON.toJson(armed));
+        }
+        if (!formed.isEmpty()) {
+            meta.putAnnotationsItem(FORMED, String.join(" ", formed));
+        }
+        return new V1ConfigMap().metadata(meta).immutable(true).data(data);
+    }
+
+    /** A merge patch that sets an annotation of the ConfigMap. */
+    public static Map<String, ?> annotate(String name, String text) {
+        return Map.of("metadata", Map.of("annotations", Map.of(name, text)));
+    }
+
+    /** A merge patch that removes an annotation of the ConfigMap. */
+    public static Map<String, ?> removeAnnotation(String name) {
+        var none = new LinkedHashMap<String, Object>();
+        none.put(name, null);
+        return Map.of("metadata", Map.of("annotations", none));
+    }
+
+    /** A merge patch that records the UIDs of the seed members' pods. */
+    public static Map<String, ?> arm(Map<String, String> uids) {
+        return annotate(ARMED, GSON.toJson(new TreeMap<>(uids)));
+    }
+
+    public BootstrapRecord asFormed(Map<String, String> uids, List<String> voters) {
+        return new BootstrapRecord(
+                token, clusterId, seeds, template, new TreeMap<>(uids), voters, wiping, hibernating, rollouts, restore);
+    }
+
+    public boolean isArmed() {
+        return !armed.isEmpty();
+    }
+
+    /**
+     * Tells whether a new pod of this member has to restore the snapshot first. After the cluster has formed, a member without
+     * data must not get that of the snapshot again.
+     */
+    public boolean restores(String member) {
+        return restore.isPresent() && !hasFormed() && seeds.contains(member);
+    }
+
+    public boolean hasFormed() {
+        return !formed.isEmpty();
+    }
+
+    private static Map<String, String> parsed(@Nullable String json) {
+        return json == null ? Map.of() : GSON.fromJson(json, new TypeToken<TreeMap<String, String>>() {}.getType());
+    }
+
+    private static String text(Map<String, String> data, String key) {
+        return Objects.requireNonNull(data.get(key), () -> "the ConfigMap of the bootstrap record has no " + key);
+    }
+
+    private static List<String> names(String text) {
+        return text.isBlank() ? List.of() : List.of(text.trim().split(" +"));
+    }
+}

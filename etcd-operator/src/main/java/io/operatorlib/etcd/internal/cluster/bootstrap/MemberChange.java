@@ -1,0 +1,41 @@
+package io.operatorlib.etcd.internal.cluster.bootstrap;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+/** How much of a member's pod differs from a template. */
+public enum MemberChange {
+    /** Nothing that a restart would change. */
+    NONE,
+    /** The image: the container can be restarted with another one, and the pod keeps its data. */
+    IMAGE,
+    /** More than the image: the pod has to be replaced. */
+    POD;
+
+    /** From this minor version on, etcd refuses the flag that guards older members. */
+    private static final int UNGUARDED = 6;
+
+    private static final Set<String> OF_IMAGE = Set.of("version", "image", "repository");
+
+    /**
+     * Compares the template of a member's pod with the one that it should have.
+     *
+     * <p>An own image may contain another release than the spec says. One of etcd 3.6 in a cluster of 3.4 would make the
+     * other members fail, so new pods of old versions have a flag that 3.6 refuses; see {@link
+     * MemberTemplate#isGuarded()}. Such pods cannot get another image in place.
+     */
+    public static MemberChange between(MemberTemplate has, MemberTemplate wants) {
+        if (has.equals(wants)) {
+            return NONE;
+        }
+        var fields = new TreeSet<>(has.differingFields(wants));
+        if (has.podSettings().imagePullSecrets().equals(wants.podSettings().imagePullSecrets())) {
+            fields.remove("pod"); // labels and annotations are changed in place
+        }
+        if (fields.isEmpty()) {
+            return NONE;
+        }
+        boolean guards = (has.hasOwnImage() || wants.hasOwnImage()) && has.isBefore(UNGUARDED);
+        return OF_IMAGE.containsAll(fields) && !guards ? IMAGE : POD;
+    }
+}

@@ -1,0 +1,271 @@
+package io.operatorlib.etcd.internal.cluster.membership;
+
+import static io.operatorlib.etcd.MemberState.*;
+
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.operatorlib.Meta;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Credentials;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pods and volume claims of a cluster's members. Together with etcd's member list they give the state of each member.
+ *
+ * @param pods by their names
+ * @param claims the claims that are not retired, by their names
+ * @param credentials with which the operator asks members
+ */
+public record MemberInventory(
+        Meta cluster,
+        Instant now,
+        Map<String, PodView> pods,
+        Map<String, V1PersistentVolumeClaim> claims,
+        Credentials credentials,
+        @Nullable OperatorUser ownUser) {
+
+    public static MemberInventory of(Observed<ClusterSpec, ?> seen) {
+        var excluded = ExcludedMembers.of(seen);
+        var pods = new TreeMap<String, PodView>();
+        seen.owned(PodView.class).stream()
+                .filter(pod -> !excluded.contains(pod.name(), pod.annotations()))
+                .forEach(pod -> pods.put(pod.name(), pod));
+        var claims = new TreeMap<String, V1PersistentVolumeClaim>();
+        for (var claim : MemberVolume.of(seen)) {
+            var meta = Objects.requireNonNull(claim.getMetadata());
+            String name = Objects.requireNonNull(meta.getName());
+            if (!excluded.contains(name, Objects.requireNonNullElse(meta.getAnnotations(), Map.of()))) {
+                claims.put(name, claim);
+            }
+        }
+        return new MemberInventory(
+                seen.meta(),
+                seen.now(),
+                pods,
+                claims,
+                MemberSecrets.credentials(seen, pods.values()),
+                OperatorUser.find(seen).orElse(null));
+    }
+
+    /** The client, with the certificates and the users for these members. */
+    public Etcd client(Etcd etcd) {
+        Etcd declared = etcd.with(credentials);
+        return ownUser == null ? declared : declared.preferring(OperatorUser.NAME, ownUser.password());
+    }
+
+    /** The names of all pods and claims. */
+    public Set<String> names() {
+        var names = new TreeSet<>(pods.keySet());
+        names.addAll(claims.keySet());
+        return names;
+    }
+
+    /** The addresses of the members that may answer. */
+    public List<Etcd.Endpoint> endpoints() {
+        return pods.values().stream()
+                .filter(pod -> !pod.gated() && !pod.ended() && !pod.address().isEmpty())
+                .flatMap(pod -> endpoints(pod).stream())
+                .toList();
+    }
+
+    /**
+     * The address of a member. While a cluster changes between plain text and TLS, the member list has either of two peer URLs
+     * for a member, so there is an endpoint with each.
+     */
+    public List<Etcd.Endpoint> endpoints(PodView pod) {
+        var tls = pod.template().map(MemberTemplate::tls);
+        String clientUrl = Addresses.clientUrlAt(
+                pod.address(),
+                pod.template().filter(MemberTemplate::encryptsClients).isPresent());
+        return tls.isPresent() && tls.get().peers() == TlsSpec.Clients.OPTIONAL
+                ? List.of(endpoint(pod, false, clientUrl), endpoint(pod, true, clientUrl))
+                : List.of(endpoint(pod, tls.isPresent(), clientUrl));
+    }
+
+    private Etcd.Endpoint endpoint(PodView pod, boolean encrypted, String clientUrl) {
+        return new Etcd.Endpoint(Addresses.peerUrl(cluster, pod.name(), encrypted), clientUrl);
+    }
+
+    /** Restores labels that were removed from pods: Services select members by them. */
+    public <S> Plan<S> labelled(Plan<S> before) {
+        var plan = before;
+        for (var pod : pods.values()) {
+            var missing = Labels.of(cluster, pod.name());
+            missing.entrySet().removeAll(pod.labels().entrySet());
+            if (!pod.terminating() && !missing.isEmpty()) {
+                plan = plan.patch(pod.named(), Map.of("metadata", Map.of("labels", missing)));
+            }
+        }
+        return plan;
+    }
+
+    /** The template of a member's pod; without a pod, that of its volume; without both, that of the seed members. */
+    public MemberTemplate template(String name, BootstrapRecord record) {
+        return Optional.ofNullable(pods.get(name))
+                .flatMap(PodView::template)
+                .orElseGet(() -> templateOnVolume(name, record));
+    }
+
+    /** The template with which a member's pod is recreated on its volume. */
+    public MemberTemplate templateOnVolume(String name, BootstrapRecord record) {
+        return Optional.ofNullable(claims.get(name))
+                .map(claim -> Objects.requireNonNull(claim.getMetadata()).getAnnotations())
+                .map(annotations -> annotations.get(Annotations.TEMPLATE))
+                .map(MemberTemplate::parse)
+                .orElseGet(record::template);
+    }
+
+    /**
+     * The members, and what is left of former ones, in the order of their creation.
+     *
+     * @param template of new members: a candidate or a learner that differs from it is of no use
+     */
+    public List<Member> members(Membership membership, MemberTemplate template) {
+        var listed = new HashMap<String, Membership.Member>();
+        membership.members().forEach(entry -> listed.put(Addresses.memberName(cluster, entry.peerUrl()), entry));
+        var all = new HashSet<>(names());
+        all.addAll(listed.keySet());
+        var members = new ArrayList<Member>();
+        for (String name : all) {
+            var entry = listed.get(name);
+            var state = entry == null
+                    ? unlisted(name, listed.keySet(), template)
+                    : listed(name, entry, listed.keySet(), template);
+            if (state != null) {
+                long id = entry == null ? 0 : entry.id();
+                members.add(new Member(name, id, state, entry != null && membership.leader() == id));
+            }
+        }
+        members.sort(Comparator.comparing(this::madeAt).thenComparing(Member::name));
+        return members;
+    }
+
+    /** Tells whether a pod exists and is not being deleted. */
+    public boolean stays(String name) {
+        var pod = pods.get(name);
+        return pod != null && !pod.terminating();
+    }
+
+    /** The next time at which a terminating pod counts as gone; empty if there is none. */
+    public Optional<Instant> nextOverdue(Duration limit) {
+        return pods.values().stream()
+                .filter(PodView::terminating)
+                .map(pod -> pod.overdueAt(limit))
+                .filter(time -> time.isAfter(now))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Tells whether a member's data is on a volume that exists and stays. */
+    public boolean keptOnVolume(String name) {
+        var claim = claims.get(name);
+        return claim != null
+                && !MemberVolume.lost(claim)
+                && Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp() == null;
+    }
+
+    private boolean lostVolume(String name) {
+        var claim = claims.get(name);
+        return claim != null && MemberVolume.lost(claim);
+    }
+
+    private Instant madeAt(Member member) {
+        var pod = pods.get(member.name());
+        return pod == null ? Instant.EPOCH : pod.madeAt();
+    }
+
+    private MemberState listed(String name, Membership.Member entry, Set<String> listed, MemberTemplate template) {
+        if (!name.startsWith(cluster.name() + "-") || name.contains("/")) {
+            return entry.learner() ? LEARNER_FOREIGN : VOTER_FOREIGN;
+        }
+        var pod = pods.get(name);
+        if (entry.learner() && pod != null && !pod.terminating() && isOutdated(pod, template)) {
+            return LEARNER_STALE;
+        }
+        if (pod != null && !pod.ended() && entry.serving()) {
+            return entry.learner()
+                    ? (pod.terminating() ? LEARNER_LEAVING : LEARNER_SERVING)
+                    : (pod.terminating() ? VOTER_LEAVING : VOTER_SERVING);
+        }
+        boolean persistent = template.persistent() != null;
+        if (pod == null || pod.ended()) {
+            boolean kept = persistent && entry.started() && keptOnVolume(name);
+            return entry.learner() ? (kept ? LEARNER_PODLESS : LEARNER_LOST) : (kept ? VOTER_PODLESS : VOTER_LOST);
+        }
+        if (pod.terminating()) {
+            boolean overdue = !now.isBefore(
+                    pod.overdueAt(Duration.ofSeconds(template.schedule().nodeGoneAfter())));
+            return entry.learner()
+                    ? (overdue ? LEARNER_LOST : LEARNER_LEAVING)
+                    : (overdue ? VOTER_LOST : VOTER_STOPPING);
+        }
+        if (persistent && (!claims.containsKey(name) || lostVolume(name))) {
+            return entry.learner() ? LEARNER_LOST : VOTER_LOST;
+        }
+        return entry.learner() ? learner(pod, entry, listed) : voter(pod, entry);
+    }
+
+    private static MemberState voter(PodView pod, Membership.Member entry) {
+        if (pod.gated()) {
+            return VOTER_GATED;
+        }
+        return entry.started() ? VOTER_SILENT : VOTER_UNSTARTED;
+    }
+
+    private static MemberState learner(PodView pod, Membership.Member entry, Set<String> listed) {
+        if (!entry.started() && !pod.renderedFor().equals(listed)) {
+            return LEARNER_STALE;
+        }
+        return pod.gated() ? LEARNER_GATED : LEARNER_STARTING;
+    }
+
+    private static boolean isOutdated(PodView pod, MemberTemplate template) {
+        return pod.template()
+                .filter(made -> MemberChange.between(made, template) != MemberChange.NONE)
+                .isPresent();
+    }
+
+    private @Nullable MemberState unlisted(String name, Set<String> listed, MemberTemplate template) {
+        var pod = pods.get(name);
+        if (pod == null) {
+            return keptOnVolume(name) || lostVolume(name) ? UNLISTED_VOLUME : null;
+        }
+        if (pod.terminating()) {
+            return UNLISTED_LEAVING;
+        }
+        if (!pod.gated()) {
+            return UNLISTED_RUNNING;
+        }
+        var expected = new HashSet<>(listed);
+        expected.add(name);
+        return pod.renderedFor().equals(expected) && !isOutdated(pod, template) ? CANDIDATE : CANDIDATE_STALE;
+    }
+}

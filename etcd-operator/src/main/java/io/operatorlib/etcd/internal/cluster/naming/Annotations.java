@@ -1,0 +1,28 @@
+package io.operatorlib.etcd.internal.cluster.naming;
+
+import io.operatorlib.etcd.EtcdCluster;
+
+/**
+ * The annotations of members' pods and volume claims. They record how a member was made, and are stored in users'
+ * clusters, so they never change.
+ */
+public final class Annotations {
+    /** The value of {@code --initial-cluster-token}. */
+    public static final String TOKEN = EtcdCluster.GROUP + "/token";
+
+    public static final String CLUSTER_ID = EtcdCluster.GROUP + "/cluster-id";
+
+    /** The names of the members in {@code --initial-cluster}, separated by spaces. */
+    public static final String INITIAL_CLUSTER = EtcdCluster.GROUP + "/initial-cluster";
+
+    /** The part of the spec from which the member was made, in JSON. */
+    public static final String TEMPLATE = EtcdCluster.GROUP + "/template";
+
+    /** On a pod whose image was changed while its member served: the restart count of the container before that. */
+    public static final String RESTARTS_BEFORE_IMAGE = EtcdCluster.GROUP + "/restarts-before-image";
+
+    /** On the pod and the volume claim of a member that restores data beside a cluster: the name of the EtcdRestore. */
+    public static final String RESTORE = EtcdCluster.GROUP + "/restore";
+
+    private Annotations() {}
+}

@@ -1,0 +1,44 @@
+package io.operatorlib.etcd.internal.cluster.naming;
+
+import io.operatorlib.Meta;
+import io.operatorlib.etcd.EtcdCluster;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The labels of everything that belongs to a cluster. They are stored in users' clusters, so they never change. */
+public final class Labels {
+    public static final String APP = "app";
+    public static final String CLUSTER = "etcd_cluster";
+
+    /** The member's name, on its pod and its volume claim. */
+    public static final String MEMBER = "etcd_node";
+
+    /** Tells a cluster's objects from those of an earlier cluster of the same name. */
+    public static final String CLUSTER_UID = EtcdCluster.GROUP + "/cluster-uid";
+
+    /** On the pods of voting members: the client Service and the PodDisruptionBudget select {@link #VOTER}. */
+    public static final String ROLE = EtcdCluster.GROUP + "/role";
+
+    public static final String VOTER = "voter";
+
+    /** On the volume claims of former members that are kept; no member uses them again. */
+    public static final String RETIRED = EtcdCluster.GROUP + "/retired";
+
+    private Labels() {}
+
+    /** The labels of all objects of one cluster. */
+    public static Map<String, String> of(Meta cluster) {
+        var labels = new TreeMap<String, String>();
+        labels.put(APP, "etcd");
+        labels.put(CLUSTER, cluster.name());
+        labels.put(CLUSTER_UID, cluster.uid());
+        return labels;
+    }
+
+    /** The labels of the objects of one member. */
+    public static Map<String, String> of(Meta cluster, String member) {
+        var labels = of(cluster);
+        labels.put(MEMBER, member);
+        return labels;
+    }
+}

@@ -1,0 +1,308 @@
+package io.operatorlib.etcd.internal.cluster.pods;
+
+import io.kubernetes.client.custom.Quantity;
+import io.kubernetes.client.openapi.models.V1Affinity;
+import io.kubernetes.client.openapi.models.V1Capabilities;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1ContainerPort;
+import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
+import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1EnvVarSource;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectFieldSelector;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodAffinityTerm;
+import io.kubernetes.client.openapi.models.V1PodAntiAffinity;
+import io.kubernetes.client.openapi.models.V1PodSchedulingGate;
+import io.kubernetes.client.openapi.models.V1PodSecurityContext;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1SeccompProfile;
+import io.kubernetes.client.openapi.models.V1SecurityContext;
+import io.kubernetes.client.openapi.models.V1Toleration;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.kubernetes.client.openapi.models.V1WeightedPodAffinityTerm;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.Scheduling;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Renders the pod of a member. */
+public final class MemberPod {
+    static final String GATE = EtcdCluster.GROUP + "/listed";
+    public static final String CONTAINER = "etcd";
+
+    public static final String NODE = "kubernetes.io/hostname";
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final String DATA_VOLUME = "data";
+    private static final String DATA_MOUNT = "/var/lib/etcd";
+    private static final String DATA_DIR = DATA_MOUNT + "/data";
+
+    /** Handing leadership over and closing the database take about a second; a busy disk may take many. */
+    private static final long GRACE_SECONDS = 60;
+
+    /**
+     * All addresses of the pod, of both IP families: clients and other members use the pod's address, and
+     * {@code kubectl port-forward} connects to loopback. {@code [::]} would mean the same, but fails where the kernel has
+     * no IPv6.
+     */
+    static final String ALL_ADDRESSES = "://0.0.0.0:";
+
+    /** An unprivileged user; it can write the data through the volume's group. */
+    private static final long USER = 65532;
+
+    private final Observed<?, ?> seen;
+    private final BootstrapRecord record;
+    private final MemberTemplate template;
+    private final InitialData initialData;
+
+    /** Renders pods from the template with which the cluster started. */
+    public MemberPod(Observed<?, ?> seen, BootstrapRecord record, InitialData initialData) {
+        this(seen, record, record.template(), initialData);
+    }
+
+    public MemberPod(Observed<?, ?> seen, BootstrapRecord record, MemberTemplate template, InitialData initialData) {
+        this.seen = seen;
+        this.record = record;
+        this.template = template;
+        this.initialData = initialData;
+    }
+
+    /** The pod of a seed member, with a scheduling gate. Only these pods start a new etcd cluster. */
+    public V1Pod seed(String name) {
+        return pod(name, "new", urls(record.seeds()), true);
+    }
+
+    /**
+     * The pod of a future member, with a scheduling gate.
+     *
+     * @param listed the peer URLs in the member list
+     */
+    public V1Pod candidate(String name, List<String> listed) {
+        var members = new TreeMap<String, String>();
+        listed.forEach(url -> members.put(Addresses.memberName(seen.meta(), url), url));
+        members.put(name, template.peerUrl(seen.meta(), name));
+        return pod(name, "existing", members, true);
+    }
+
+    /**
+     * The pod of a member whose data is on its volume. {@code --initial-cluster} has only the member itself: if the directory
+     * is empty nevertheless, etcd can neither join under the old ID nor start a new cluster, and exits.
+     */
+    public V1Pod restored(String name) {
+        return record.hasFormed() || !record.seeds().contains(name)
+                ? pod(name, "existing", urls(List.of(name)), false)
+                : pod(name, "new", urls(record.seeds()), false);
+    }
+
+    /** The peer URLs of new members, by their names. */
+    private Map<String, String> urls(List<String> members) {
+        var urls = new TreeMap<String, String>();
+        members.forEach(member -> urls.put(member, template.peerUrl(seen.meta(), member)));
+        return urls;
+    }
+
+    /** @param members the peer URLs of all members, by their names */
+    private V1Pod pod(String name, String state, Map<String, String> members, boolean gated) {
+        var settings = template.podSettings();
+        var labels = new TreeMap<>(settings.labels());
+        labels.putAll(Labels.of(seen.meta(), name));
+        var annotations = new TreeMap<>(settings.annotations());
+        annotations.putAll(Map.of(
+                Annotations.TOKEN, record.token(),
+                Annotations.CLUSTER_ID, Long.toHexString(record.clusterId()),
+                Annotations.TEMPLATE, template.json(),
+                Annotations.INITIAL_CLUSTER, String.join(" ", members.keySet())));
+        var meta = seen.ownedMeta(name).labels(labels).annotations(annotations);
+        var scheduling = template.schedule();
+        var spec = new V1PodSpec()
+                .hostname(name)
+                .subdomain(seen.meta().name())
+                .restartPolicy("Always")
+                .terminationGracePeriodSeconds(GRACE_SECONDS)
+                .automountServiceAccountToken(false)
+                .enableServiceLinks(false)
+                .securityContext(podSecurity())
+                .affinity(affinity(scheduling))
+                .tolerations(tolerations(scheduling))
+                .addContainersItem(container(name, state, members))
+                .addVolumesItem(volume(name));
+        new MemberTlsFiles(template, name).volumes().forEach(spec::addVolumesItem);
+        if (!scheduling.nodeSelector().isEmpty()) {
+            spec.nodeSelector(scheduling.nodeSelector());
+        }
+        if (!scheduling.topologySpreadConstraints().isEmpty()) {
+            spec.topologySpreadConstraints(scheduling.topologySpreadConstraints());
+        }
+        if (scheduling.priorityClassName() != null) {
+            spec.priorityClassName(scheduling.priorityClassName());
+        }
+        if (!settings.imagePullSecrets().isEmpty()) {
+            spec.imagePullSecrets(settings.imagePullSecrets());
+        }
+        if (record.restores(name)) {
+            initialData.addTo(spec, record.restore().orElseThrow(), seen.meta(), template.version(), seedOf(name));
+        }
+        if (gated) {
+            spec.addSchedulingGatesItem(new V1PodSchedulingGate().name(GATE));
+        }
+        return new V1Pod().metadata(meta).spec(spec);
+    }
+
+    private InitialData.Seed seedOf(String name) {
+        return new InitialData.Seed(
+                name,
+                template.peerUrl(seen.meta(), name),
+                record.token(),
+                template.imageName(),
+                DATA_VOLUME,
+                DATA_MOUNT,
+                DATA_DIR,
+                template.resources(),
+                template.tls() == null || !template.encryptsClients()
+                        ? null
+                        : new TlsSpec(template.tls().clients(), template.tls().secrets()));
+    }
+
+    private V1Container container(String name, String state, Map<String, String> members) {
+        var probes = new MemberProbes(template);
+        var tls = new MemberTlsFiles(template, name);
+        var container = new V1Container()
+                .name(CONTAINER)
+                .image(template.imageName())
+                .terminationMessagePolicy("FallbackToLogsOnError") // etcd writes the cause of a failure to its log only
+                .addCommandItem("etcd")
+                .args(arguments(tls, name, state, members))
+                .addEnvItem(new V1EnvVar()
+                        .name("POD_IP")
+                        .valueFrom(
+                                new V1EnvVarSource().fieldRef(new V1ObjectFieldSelector().fieldPath("status.podIP"))))
+                .addPortsItem(port("client", EtcdCluster.CLIENT_PORT))
+                .addPortsItem(port("peer", EtcdCluster.PEER_PORT))
+                .addPortsItem(port("metrics", EtcdCluster.METRICS_PORT))
+                .addVolumeMountsItem(new V1VolumeMount().name(DATA_VOLUME).mountPath(DATA_MOUNT))
+                .startupProbe(probes.startup())
+                .readinessProbe(probes.readiness())
+                .livenessProbe(probes.liveness())
+                .securityContext(new V1SecurityContext()
+                        .allowPrivilegeEscalation(false)
+                        .readOnlyRootFilesystem(true)
+                        .capabilities(new V1Capabilities().addDropItem("ALL")));
+        tls.mount(container);
+        if (template.resources() != null) {
+            container.resources(template.resources());
+        }
+        return container;
+    }
+
+    private List<String> arguments(MemberTlsFiles tls, String name, String state, Map<String, String> members) {
+        var meta = seen.meta();
+        var arguments = new ArrayList<>(List.of(
+                "--name=" + name,
+                "--data-dir=" + DATA_DIR,
+                "--listen-metrics-urls=http" + ALL_ADDRESSES + EtcdCluster.METRICS_PORT,
+                "--advertise-client-urls=" + Addresses.clientUrl(meta, name, template.encryptsClients()),
+                "--initial-advertise-peer-urls=" + template.peerUrl(meta, name),
+                // without the restored data, a member must not start an empty cluster
+                "--initial-cluster-state=" + (record.restores(name) ? "existing" : state),
+                "--initial-cluster-token=" + record.token(),
+                "--initial-cluster="
+                        + members.entrySet().stream()
+                                .map(member -> member.getKey() + "=" + member.getValue())
+                                .collect(Collectors.joining(",")),
+                "--strict-reconfig-check=true",
+                "--logger=zap"));
+        arguments.addAll(tls.arguments());
+        if (template.isGuarded()) {
+            arguments.add("--enable-v2=false"); // the default; etcd 3.6 does not know the flag, and exits
+        }
+        if (template.savesSnapshotsRarely()) {
+            arguments.add("--snapshot-count=10000"); // the default of 3.6, before which members must save one
+        }
+        if (template.options() != null) {
+            arguments.addAll(template.options().flags());
+        }
+        return arguments;
+    }
+
+    private static V1ContainerPort port(String name, int number) {
+        return new V1ContainerPort().name(name).containerPort(number).protocol("TCP");
+    }
+
+    private static V1PodSecurityContext podSecurity() {
+        return new V1PodSecurityContext()
+                .runAsNonRoot(true)
+                .runAsUser(USER)
+                .runAsGroup(USER)
+                .fsGroup(USER)
+                .fsGroupChangePolicy("OnRootMismatch")
+                .seccompProfile(new V1SeccompProfile().type("RuntimeDefault"));
+    }
+
+    private V1Volume volume(String name) {
+        var volume = new V1Volume().name(DATA_VOLUME);
+        if (template.persistent() != null) {
+            return volume.persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(name));
+        }
+        var storage = template.storage();
+        var emptyDir = new V1EmptyDirVolumeSource();
+        if (storage != null && storage.emptyDir() != null && storage.emptyDir().sizeLimit() != null) {
+            emptyDir.sizeLimit(Quantity.fromString(storage.emptyDir().sizeLimit()));
+        }
+        return volume.emptyDir(emptyDir);
+    }
+
+    private @Nullable V1Affinity affinity(Scheduling scheduling) {
+        if (scheduling.affinity() != null) {
+            return scheduling.affinity();
+        }
+        var strength =
+                scheduling.antiAffinity() == null ? Scheduling.AntiAffinity.PREFERRED : scheduling.antiAffinity();
+        var apart = new V1PodAntiAffinity().addPreferredDuringSchedulingIgnoredDuringExecutionItem(avoids(ZONE, 50));
+        return switch (strength) {
+            case NONE -> null;
+            case PREFERRED ->
+                new V1Affinity()
+                        .podAntiAffinity(
+                                apart.addPreferredDuringSchedulingIgnoredDuringExecutionItem(avoids(NODE, 100)));
+            case REQUIRED ->
+                new V1Affinity()
+                        .podAntiAffinity(apart.addRequiredDuringSchedulingIgnoredDuringExecutionItem(others(NODE)));
+        };
+    }
+
+    private V1WeightedPodAffinityTerm avoids(String topologyKey, int weight) {
+        return new V1WeightedPodAffinityTerm().weight(weight).podAffinityTerm(others(topologyKey));
+    }
+
+    /** Selects all members of the cluster, within one value of the topology key. */
+    private V1PodAffinityTerm others(String topologyKey) {
+        return new V1PodAffinityTerm()
+                .topologyKey(topologyKey)
+                .labelSelector(new V1LabelSelector().matchLabels(Labels.of(seen.meta())));
+    }
+
+    private static List<V1Toleration> tolerations(Scheduling scheduling) {
+        var tolerations = new ArrayList<>(scheduling.tolerations());
+        for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
+            tolerations.add(new V1Toleration()
+                    .key(taint)
+                    .operator("Exists")
+                    .effect("NoExecute")
+                    .tolerationSeconds((long) scheduling.nodeGoneAfter()));
+        }
+        return tolerations;
+    }
+}

@@ -1,0 +1,130 @@
+package io.operatorlib.etcd.internal.cluster.pods;
+
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Clients;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates in a member's pod, and the ports on which it listens. The kubelet replaces the files when the Secret changes, and
+ * etcd reads them again for each connection, except those of the authorities.
+ */
+final class MemberTlsFiles {
+    private static final String SERVER = "server-tls";
+    private static final String PEER = "peer-tls";
+    private static final String FOLDER = "/etc/etcd/";
+
+    /** Before this minor version, some flags have a prefix. */
+    private static final int WITHOUT_PREFIX = 6;
+
+    private final MemberTemplate template;
+    private final String member;
+    private final @Nullable MemberTls tls;
+    private final TlsSpec.@Nullable Secrets secrets;
+
+    MemberTlsFiles(MemberTemplate template, String member) {
+        this.template = template;
+        this.member = member;
+        this.tls = template.tls();
+        this.secrets = tls == null ? null : tls.secrets();
+    }
+
+    List<V1Volume> volumes() {
+        if (tls == null) {
+            return List.of();
+        }
+        return secrets == null
+                ? List.of(volume(SERVER, member))
+                : List.of(volume(SERVER, secrets.server()), volume(PEER, secrets.peers()));
+    }
+
+    private static V1Volume volume(String name, String secret) {
+        // readable for the group of the volumes, in which etcd runs
+        return new V1Volume()
+                .name(name)
+                .secret(new V1SecretVolumeSource().secretName(secret).defaultMode(0440));
+    }
+
+    /** Mounts the certificates, and sets the variables of etcdctl for {@code kubectl exec}. */
+    void mount(V1Container container) {
+        boolean encrypted = template.encryptsClients();
+        container.addEnvItem(new V1EnvVar()
+                .name("ETCDCTL_ENDPOINTS")
+                .value((encrypted ? "https://" : "http://") + member + ":" + EtcdCluster.CLIENT_PORT));
+        for (var volume : volumes()) {
+            container.addVolumeMountsItem(new V1VolumeMount()
+                    .name(volume.getName())
+                    .mountPath(FOLDER + volume.getName())
+                    .readOnly(true));
+        }
+        if (encrypted) {
+            container
+                    .addEnvItem(variable("ETCDCTL_CACERT", server().authorities()))
+                    .addEnvItem(variable("ETCDCTL_CERT", server().certificate()))
+                    .addEnvItem(variable("ETCDCTL_KEY", server().key()));
+            if (secrets != null) {
+                // their certificate need not be valid for the pod's own name
+                container.addEnvItem(
+                        new V1EnvVar().name("ETCDCTL_INSECURE_SKIP_TLS_VERIFY").value("true"));
+            }
+        }
+    }
+
+    private static V1EnvVar variable(String name, String file) {
+        return new V1EnvVar().name(name).value(FOLDER + SERVER + "/" + file);
+    }
+
+    private Files server() {
+        return secrets == null ? Files.COMMON : secrets.serverFiles();
+    }
+
+    /** The flags for listening and for certificates. */
+    List<String> arguments() {
+        var arguments = new ArrayList<String>();
+        arguments.add("--listen-peer-urls="
+                + urls(tls == null ? null : tls.peers(), EtcdCluster.PEER_PORT, EtcdCluster.PEER_TLS_PORT));
+        arguments.add("--listen-client-urls="
+                + urls(tls == null ? null : tls.clients(), EtcdCluster.CLIENT_PORT, EtcdCluster.CLIENT_PORT));
+        if (tls != null) {
+            arguments.addAll(certificate("", SERVER, server()));
+            arguments.addAll(
+                    secrets == null
+                            ? certificate("peer-", SERVER, Files.COMMON)
+                            : certificate("peer-", PEER, secrets.peerFiles()));
+        }
+        if (secrets != null) {
+            // one certificate for all members is not valid for the address of each
+            arguments.add((template.isBefore(WITHOUT_PREFIX) ? "--experimental-" : "--")
+                    + "peer-skip-client-san-verification=true");
+        }
+        return arguments;
+    }
+
+    private static String urls(@Nullable Clients access, int plain, int encrypted) {
+        String http = "http" + MemberPod.ALL_ADDRESSES + plain;
+        String https = "https" + MemberPod.ALL_ADDRESSES + encrypted;
+        if (access == null) {
+            return http;
+        }
+        return access == Clients.OPTIONAL ? http + "," + https : https;
+    }
+
+    private static List<String> certificate(String purpose, String volume, Files files) {
+        String folder = FOLDER + volume + "/";
+        return List.of(
+                "--" + purpose + "cert-file=" + folder + files.certificate(),
+                "--" + purpose + "key-file=" + folder + files.key(),
+                "--" + purpose + "trusted-ca-file=" + folder + files.authorities(),
+                "--" + purpose + "client-cert-auth=true");
+    }
+}

@@ -1,0 +1,56 @@
+package io.operatorlib.etcd.internal.cluster.pods;
+
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cause for which a member's container terminated, from the end of etcd's log if Kubernetes shows it. */
+final class TerminationCause {
+    /** Reasons that Kubernetes gives when it does not know the cause. */
+    private static final Set<String> NO_CAUSES = Set.of("Error", "Completed", "ContainerStatusUnknown");
+
+    /** Kubernetes may cut the first line of the log: it is no valid JSON then, but the fields that are left are complete. */
+    private static final Pattern FATAL = Pattern.compile("\":\"(fatal|panic)\"");
+
+    private static final List<Pattern> CAUSE = Stream.of("msg", "error")
+            .map(field -> Pattern.compile("\"" + field + "\":(\"(?:[^\"\\\\]|\\\\.)*\")"))
+            .toList();
+
+    private static final String PANIC = "panic: ";
+
+    /** Keeps condition messages readable. */
+    private static final int MAX_LENGTH = 300;
+
+    private TerminationCause() {}
+
+    /** The cause, or an empty text if it is not known. */
+    static String of(V1ContainerStateTerminated ended) {
+        var lines = Objects.requireNonNullElse(ended.getMessage(), "").lines().toList();
+        String reason = Objects.requireNonNullElse(ended.getReason(), "");
+        return lines.stream()
+                .flatMap(line -> cause(line).stream())
+                .findFirst()
+                .map(cause -> "etcd: " + cause.substring(0, Math.min(MAX_LENGTH, cause.length())))
+                .orElse(NO_CAUSES.contains(reason) ? "" : reason);
+    }
+
+    private static Optional<String> cause(String line) {
+        if (line.startsWith(PANIC)) {
+            return Optional.of(line.substring(PANIC.length()));
+        }
+        if (!FATAL.matcher(line).find()) {
+            return Optional.empty();
+        }
+        return Optional.of(CAUSE.stream()
+                        .flatMap(field -> field.matcher(line).results().limit(1))
+                        .map(found -> new Gson().fromJson(found.group(1), String.class))
+                        .collect(Collectors.joining(": ")))
+                .filter(cause -> !cause.isEmpty());
+    }
+}

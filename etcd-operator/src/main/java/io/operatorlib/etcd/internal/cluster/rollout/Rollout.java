@@ -1,0 +1,329 @@
+package io.operatorlib.etcd.internal.cluster.rollout;
+
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides how the members of a cluster change to another template, one at a time. A pure function, like the {@link
+ * io.operatorlib.etcd.Planner}, which decides first: a member changes only if that has nothing to do.
+ *
+ * <p><b>Flow.</b> Members that are not the leader change first, then leadership moves to one of them, and the former leader
+ * changes last. A member on a volume gets a new pod on it. A member without one keeps its pod if another image is enough;
+ * otherwise a new member joins before the old one leaves, for which {@link #size} is larger by one meanwhile. That is also how
+ * members change that a user has upgraded from 3.4 by hand.
+ *
+ * <p><b>Guarantees.</b> While all members serve, at most one is taken down, and the next one only after that one serves with
+ * the declared release. A member that does not serve is changed at once, because it has nothing to lose: so a mistake in the
+ * spec is repaired by its correction.
+ */
+public final class Rollout {
+    /** The data of members that began with an earlier minor version has to be prepared before they run this one. */
+    private static final int FIRST_PREPARED = 5;
+
+    private final List<Unit> units;
+    private final RolloutTarget target;
+    private final boolean persistent;
+    private final boolean agreed;
+
+    /** By the template of a member. Nearly every question needs them, and templates are compared as JSON trees. */
+    private final IdentityHashMap<MemberTemplate, MemberChange> changes = new IdentityHashMap<>();
+
+    /**
+     * A member together with the template of its pod.
+     *
+     * @param runs the release that it reports; empty while it does not answer
+     * @param restarted whether the container is known to run the image of the template
+     * @param awaitsRestart whether the container has not been restarted since its image was changed
+     * @param ready whether the pod is ready. An observation of etcd may be older than the pod; this is not
+     * @param stuck whether the pod cannot run
+     */
+    public record Unit(
+            Member member,
+            MemberTemplate template,
+            Optional<EtcdRelease> runs,
+            boolean restarted,
+            boolean awaitsRestart,
+            boolean ready,
+            boolean stuck) {
+
+        public boolean serves() {
+            return member.state() == MemberState.VOTER_SERVING;
+        }
+    }
+
+    /** The next step of a rollout. */
+    public sealed interface Step {}
+
+    /** Transfers leadership, so that the former leader can change. */
+    public record MoveLeader(Member from, Member to) implements Step {}
+
+    /** Restarts a member with another image, in its pod. */
+    public record ChangeImage(Member member) implements Step {}
+
+    /** Recreates the pod of a member on its volume. */
+    public record Recreate(Member member) implements Step {}
+
+    /** Removes a member that cannot run with its settings and has no volume; a new one replaces it. */
+    public record Replace(Member member) implements Step {}
+
+    /** Makes etcd prepare its data for an earlier minor version. */
+    public record PrepareDowngrade(int minor) implements Step {}
+
+    /** Cancels a downgrade that was enabled and not finished. */
+    public record CancelDowngrade() implements Step {}
+
+    /** Changes the peer URL of one member after the other. */
+    public record ChangePeerUrls(RolloutTarget.PeerUrls to) implements Step {}
+
+    /**
+     * Nothing can be done now.
+     *
+     * @param blocked whether a user has to act
+     */
+    public record Wait(Reason reason, String message, boolean blocked) implements Step {}
+
+    /** All members match the template, and agree on its version. */
+    public record Done() implements Step {}
+
+    /**
+     * A rollout.
+     *
+     * @param units all members, in the order of their creation
+     * @param persistent whether members have volumes
+     * @param minor the minor version on which the members agree; empty if it is not known
+     */
+    public Rollout(List<Unit> units, RolloutTarget target, boolean persistent, Optional<Integer> minor) {
+        this.units = List.copyOf(units);
+        this.target = target;
+        this.persistent = persistent;
+        this.agreed = target.template()
+                .release()
+                .map(release -> minor.isEmpty() || minor.get() == release.minor())
+                .orElse(true);
+    }
+
+    private MemberChange change(Unit unit) {
+        return target.isActive()
+                ? changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()))
+                : MemberChange.NONE;
+    }
+
+    private boolean behind(Unit unit) {
+        return unit.member().state().voter() && change(unit) != MemberChange.NONE;
+    }
+
+    /**
+     * Tells whether a member has to be replaced by a new one. Without volumes, that is also so for another image with the same
+     * release: after a change in place, nothing would show when the member has restarted.
+     */
+    private boolean leaves(Unit unit) {
+        boolean sameRelease = unit.template().release().equals(target.template().release());
+        boolean alwaysInPlace = persistent || (change(unit) != MemberChange.POD && (!sameRelease || unit.stuck()));
+        return behind(unit) && (!alwaysInPlace || isUnprepared(unit));
+    }
+
+    /**
+     * Tells whether somebody else has upgraded a member from 3.4, so without the preparation for it. Its data may mark present
+     * members as removed, which 3.6 believes. A new member gets another ID, which is not marked.
+     */
+    private static boolean isUnprepared(Unit unit) {
+        return unit.template().isBefore(FIRST_PREPARED)
+                && unit.runs()
+                        .filter(release -> release.minor() >= FIRST_PREPARED)
+                        .isPresent();
+    }
+
+    /** Tells whether all members run a newer minor version than that of the template. */
+    public boolean allRunNewerMinor() {
+        int minor = target.template().release().map(EtcdRelease::minor).orElse(Integer.MAX_VALUE);
+        return units.stream()
+                .allMatch(unit -> behind(unit)
+                        && unit.runs()
+                                .filter(release -> release.minor() > minor)
+                                .isPresent());
+    }
+
+    /** The number of voting members. */
+    public int voters() {
+        return (int)
+                units.stream().filter(unit -> unit.member().state().voter()).count();
+    }
+
+    /** The number of voting members that match the template. */
+    public int updated() {
+        return (int) units.stream()
+                .filter(unit -> unit.member().state().voter() && !behind(unit))
+                .count();
+    }
+
+    /** Tells whether members have to change, or have changed and do not run or agree on the new version yet. */
+    public boolean isUnderWay() {
+        return target.isActive()
+                && (units.stream().anyMatch(this::behind)
+                        || !agreed
+                        || target.path().size() > 1
+                        || target.peerUrls().isPresent());
+    }
+
+    /**
+     * The number of voting members for which the planner should plan.
+     *
+     * @param size the desired number
+     */
+    public int size(int size) {
+        return size > 0 && voters() <= size && units.stream().anyMatch(this::leaves) ? size + 1 : size;
+    }
+
+    /** All members, with those last that are to be replaced: the planner removes the last one. */
+    public List<Member> members() {
+        return units.stream()
+                .sorted(Comparator.comparing(this::leaves))
+                .map(Unit::member)
+                .toList();
+    }
+
+    /**
+     * Moves leadership away from a member that is the last to be replaced, before the planner removes another one.
+     *
+     * @param size the desired number of voting members
+     */
+    public Optional<MoveLeader> beforeRemoval(int size) {
+        var voters =
+                units.stream().filter(unit -> unit.member().state().voter()).toList();
+        var leaving = voters.stream().filter(this::leaves).toList();
+        boolean last = size > 0
+                && voters.size() > size
+                && leaving.size() == 1
+                && leaving.get(0).member().leader()
+                && voters.stream().allMatch(Unit::serves);
+        return last ? successor().map(heir -> new MoveLeader(leaving.get(0).member(), heir)) : Optional.empty();
+    }
+
+    /** A member that serves, has changed and is not the leader. */
+    private Optional<Member> successor() {
+        return units.stream()
+                .filter(unit -> unit.serves() && !behind(unit) && !unit.member().leader())
+                .map(Unit::member)
+                .findFirst();
+    }
+
+    /** The next step while all members serve. */
+    public Step next() {
+        if (!isUnderWay()) {
+            return new Done();
+        }
+        var starting = units.stream().filter(unit -> !unit.ready()).findFirst();
+        if (starting.isPresent()) {
+            return new Wait(
+                    Reason.ROLLING_OUT, "the pod of " + starting.get().member().name() + " is not ready yet", false);
+        }
+        var wrong = units.stream()
+                .filter(unit -> unit.serves() && !behind(unit) && !runsItsRelease(unit))
+                .findFirst();
+        if (wrong.isPresent()) {
+            return wrongRelease(wrong.get());
+        }
+        var behind = units.stream().filter(this::behind).toList();
+        if (behind.isEmpty() && target.peerUrls().isPresent()) {
+            return new ChangePeerUrls(target.peerUrls().get());
+        }
+        if (behind.isEmpty()) {
+            return new Wait(
+                    Reason.VERSION_PENDING,
+                    "all members run " + target.template().version() + " and have not agreed on the new version yet",
+                    false);
+        }
+        if (units.stream().noneMatch(unit -> unit.member().leader())) {
+            return new Wait(Reason.LEADER_UNSETTLED, "the leader is not known, and changes last", false);
+        }
+        // a member that does not run its release yet may be restarting for an earlier edit: no other one is taken down
+        var unsettled = behind.stream().filter(unit -> !runsItsRelease(unit)).toList();
+        // with its former image back, such a member would look finished while the kubelet is stopping it
+        var stopping = unsettled.stream()
+                .filter(unit -> unit.awaitsRestart() && !unit.restarted())
+                .findFirst();
+        if (stopping.isPresent()) {
+            return new Wait(
+                    Reason.ROLLING_OUT,
+                    stopping.get().member().name() + " is being restarted for an earlier edit",
+                    false);
+        }
+        var candidates = unsettled.isEmpty() ? behind : unsettled;
+        var follower =
+                candidates.stream().filter(unit -> !unit.member().leader()).findFirst();
+        if (follower.isPresent()) {
+            return change(follower.get().member(), change(follower.get()));
+        }
+        var leader = candidates.get(0);
+        return successor()
+                .or(() -> units.stream()
+                        .filter(unit -> !unit.member().leader())
+                        .map(Unit::member)
+                        .findFirst())
+                .<Step>map(heir -> new MoveLeader(leader.member(), heir))
+                .orElseGet(() -> change(leader.member(), change(leader)));
+    }
+
+    private Step change(Member member, MemberChange change) {
+        if (persistent) {
+            return new Recreate(member);
+        }
+        return change == MemberChange.IMAGE ? new ChangeImage(member) : new Replace(member);
+    }
+
+    private static boolean runsItsRelease(Unit unit) {
+        return unit.runs().equals(unit.template().release());
+    }
+
+    private static Wait wrongRelease(Unit unit) {
+        String runs = unit.runs().map(EtcdRelease::toString).orElse("an unknown release");
+        String text = unit.member().name() + " runs etcd " + runs + ", and its image "
+                + unit.template().imageName() + " should contain "
+                + unit.template().version();
+        return unit.restarted()
+                ? new Wait(
+                        Reason.WRONG_VERSION,
+                        text + ". No other member is changed: correct spec.version or the image, or set them back",
+                        true)
+                : new Wait(Reason.ROLLING_OUT, text + ": it is being restarted", false);
+    }
+
+    /** Tells whether a learner runs a release that no template declares, so that it must not get a vote. */
+    public Optional<Wait> unfit(Member learner) {
+        return units.stream()
+                .filter(unit -> unit.member().equals(learner) && !runsItsRelease(unit))
+                .filter(unit -> units.stream()
+                        .noneMatch(other -> other.serves()
+                                && MemberChange.between(unit.template(), other.template()) == MemberChange.NONE))
+                .map(Rollout::wrongRelease)
+                .findFirst();
+    }
+
+    /** A change that repairs a member which does not serve; empty if there is none. */
+    public Optional<Step> repair() {
+        int healthy = (int) units.stream().filter(Unit::serves).count();
+        return units.stream()
+                .filter(unit -> unit.member().state() == MemberState.VOTER_SILENT
+                        || unit.member().state() == MemberState.VOTER_UNSTARTED)
+                .filter(unit -> behind(unit) && (unit.stuck() || !isProven(unit.template())))
+                .map(unit -> change(unit.member(), change(unit)))
+                .filter(step -> !(step instanceof Replace) || Quorum.mayRemoveUnhealthy(voters(), healthy))
+                .findFirst();
+    }
+
+    /** Tells whether another member serves with this template. */
+    private boolean isProven(MemberTemplate template) {
+        return units.stream()
+                .anyMatch(
+                        unit -> unit.serves() && MemberChange.between(unit.template(), template) == MemberChange.NONE);
+    }
+}

@@ -1,0 +1,180 @@
+package io.operatorlib.etcd.internal.cluster.rollout;
+
+import io.operatorlib.Meta;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * What the members should become now, on their way to the spec.
+ *
+ * @param template for the pods of new and changed members
+ * @param state whether members may be changed
+ * @param message why not, or an empty text
+ * @param path the releases that are still to be reached, the one of {@link #template} first
+ * @param downgrade the minor version for which etcd has to prepare its data first
+ * @param peerUrls whether the members' peer URLs change now: to TLS, or to plain text
+ */
+public record RolloutTarget(
+        MemberTemplate template,
+        State state,
+        String message,
+        List<EtcdRelease> path,
+        OptionalInt downgrade,
+        Optional<PeerUrls> peerUrls) {
+
+    /** What connections between members use. */
+    public enum PeerUrls {
+        PLAIN,
+        ENCRYPTED
+    }
+
+    /** Whether members may be changed. */
+    public enum State {
+        /** Members that differ from the template are changed. */
+        ACTIVE,
+        /** Something has to be known or done first. */
+        WAITING,
+        /** The spec cannot be carried out; nothing is changed until it is edited. */
+        REFUSED
+    }
+
+    public RolloutTarget {
+        path = List.copyOf(path);
+    }
+
+    /**
+     * Determines the target.
+     *
+     * @param current the template of the members as they are; new members get it while the spec cannot be carried out
+     * @param templates of all members
+     * @param observed the releases that members run now, as far as they are known
+     * @param peerUrls of the members, as far as they are known
+     */
+    public static RolloutTarget of(
+            Observed<ClusterSpec, ?> seen,
+            BootstrapRecord record,
+            MemberTemplate current,
+            Collection<MemberTemplate> templates,
+            Collection<EtcdRelease> observed,
+            Collection<String> peerUrls) {
+        var target = of(seen, record, current, templates, observed);
+        return target.isActive()
+                ? new TlsTransition(target.template().tls(), templates, peerUrls).applied(target)
+                : target;
+    }
+
+    private static RolloutTarget of(
+            Observed<ClusterSpec, ?> seen,
+            BootstrapRecord record,
+            MemberTemplate current,
+            Collection<MemberTemplate> templates,
+            Collection<EtcdRelease> observed) {
+        var declared = MemberTemplate.of(seen).trustingAs(current);
+        var spec = seen.spec();
+        if (templates.stream()
+                        .allMatch(template -> template.differingFields(declared).isEmpty())
+                && current.differingFields(declared).isEmpty()) {
+            return active(declared, declared.release().stream().toList());
+        }
+        var refusal = refusal(seen.meta(), spec, record, current, declared);
+        if (refusal.isPresent()) {
+            return refused(current, refusal.get());
+        }
+        var tls = ClusterTls.of(seen);
+        if (declared.tls() != null && !tls.problems().isEmpty()) {
+            return refused(current, String.join("; ", tls.problems()));
+        }
+        if (declared.persistent() == null
+                && !ClusterTls.canIssue(seen)
+                && templates.stream().anyMatch(MemberTemplate::hasIssuedCertificate)) {
+            return refused(
+                    current,
+                    "the Secret " + SecretNames.authority(seen.meta())
+                            + " was deleted, and members without volumes can only"
+                            + " be replaced with certificates from it: restore its files tls.crt and tls.key, or restore a"
+                            + " backup of the data into a new cluster");
+        }
+        if (declared.tls() != null && tls.trust().isEmpty()) {
+            return waiting(current, declared, "certificates are being issued", OptionalInt.empty());
+        }
+        var minor = record.rollouts().minor();
+        if (!record.rollouts().known() || minor.isEmpty()) {
+            return waiting(current, declared, "the cluster version is being read", OptionalInt.empty());
+        }
+        var running = Stream.concat(
+                        templates.stream().flatMap(template -> template.release().stream()), observed.stream())
+                .toList();
+        var next = UpgradePath.next(minor.get(), running, declared.release().orElseThrow(), spec.releasesOfPath());
+        if (next instanceof UpgradePath.Refused no) {
+            return refused(current, no.why());
+        }
+        if (next instanceof UpgradePath.PrepareDowngrade prepare) {
+            return waiting(
+                    current,
+                    declared,
+                    "etcd prepares its data for version 3." + prepare.minor(),
+                    OptionalInt.of(prepare.minor()));
+        }
+        return through(((UpgradePath.Through) next).releases(), current, declared);
+    }
+
+    private static RolloutTarget through(List<EtcdRelease> path, MemberTemplate current, MemberTemplate declared) {
+        boolean last = path.get(0).equals(declared.release().orElseThrow());
+        if (!last && declared.image() != null) {
+            return refused(
+                    current,
+                    "the upgrade passes through " + path.get(0) + ", and spec.image names the image of "
+                            + declared.version() + " only: set spec.repository instead, or upgrade to " + path.get(0)
+                            + " first");
+        }
+        return active(last ? declared : declared.with(path.get(0)), path);
+    }
+
+    private static RolloutTarget active(MemberTemplate template, List<EtcdRelease> path) {
+        return new RolloutTarget(template, State.ACTIVE, "", path, OptionalInt.empty(), Optional.empty());
+    }
+
+    private static RolloutTarget waiting(
+            MemberTemplate current, MemberTemplate declared, String message, OptionalInt downgrade) {
+        return new RolloutTarget(
+                current, State.WAITING, message, declared.release().stream().toList(), downgrade, Optional.empty());
+    }
+
+    private static RolloutTarget refused(MemberTemplate current, String why) {
+        return new RolloutTarget(current, State.REFUSED, why, List.of(), OptionalInt.empty(), Optional.empty());
+    }
+
+    private static Optional<String> refusal(
+            Meta meta, ClusterSpec spec, BootstrapRecord record, MemberTemplate current, MemberTemplate declared) {
+        var differences = current.differences(declared);
+        if (record.template().differingFields(declared).contains("storage")) {
+            return Optional.of("spec.storage cannot be changed once a cluster has started. Ignored: "
+                    + String.join("; ", differences) + ". Revert spec.storage");
+        }
+        if (record.rollouts()
+                .refusedGeneration()
+                .filter(refused -> refused == meta.generation())
+                .isPresent()) {
+            return Optional.of("an earlier release of the operator has refused these edits: "
+                    + String.join("; ", differences) + ". Revert them, or confirm them with another edit of the spec,"
+                    + " for example of spec.paused");
+        }
+        return SpecCheck.settingsProblem(spec);
+    }
+
+    /** Tells whether members may be changed. */
+    public boolean isActive() {
+        return state == State.ACTIVE;
+    }
+}

@@ -1,0 +1,81 @@
+package io.operatorlib.etcd.internal.cluster.rollout;
+
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget.PeerUrls;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Clients;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of a running cluster from plain text to TLS, or back.
+ *
+ * <p><b>Flow.</b> All members start with certificates and listen for both → the peer URLs in the member list change one after the
+ * other → all members start with the declared encryption only. At each moment every member reaches every other one.
+ *
+ * <p>Members whose certificates are from authorities that do not trust each other reach each other in plain text only. So a cluster
+ * that changes from issued certificates to those of named Secrets goes half of the way back first.
+ *
+ * @param declared by the spec; null for plain text
+ * @param templates of all members
+ * @param peerUrls of all members; empty if they are not known
+ */
+record TlsTransition(@Nullable MemberTls declared, Collection<MemberTemplate> templates, Collection<String> peerUrls) {
+
+    /** The target of the next rollout on the way to this one. */
+    RolloutTarget applied(RolloutTarget target) {
+        var former =
+                used().filter(tls -> declared != null && !tls.reaches(declared)).findFirst();
+        if (former.isPresent()) {
+            boolean plain = !peerUrls.isEmpty() && peerUrls.stream().noneMatch(Addresses::isEncrypted);
+            return plain
+                    ? changing(target, Objects.requireNonNull(declared), Optional.empty())
+                    : changing(target, former.get(), Optional.of(PeerUrls.PLAIN));
+        }
+        if (!differs()) {
+            return target;
+        }
+        return Optional.ofNullable(declared)
+                .or(() -> used().findFirst())
+                .map(tls -> changing(target, tls, Optional.of(declared == null ? PeerUrls.PLAIN : PeerUrls.ENCRYPTED)))
+                .orElse(target);
+    }
+
+    private Stream<MemberTls> used() {
+        return templates.stream().flatMap(template -> Optional.ofNullable(template.tls()).stream());
+    }
+
+    /**
+     * All members listen for both.
+     *
+     * @param urls the peer URLs that follow
+     */
+    private RolloutTarget changing(RolloutTarget target, MemberTls tls, Optional<PeerUrls> urls) {
+        boolean ready = !peerUrls.isEmpty() && templates.stream().allMatch(template -> listensForBoth(template.tls()));
+        return new RolloutTarget(
+                target.template().with(tls.changing()),
+                target.state(),
+                target.message(),
+                target.path(),
+                target.downgrade(),
+                urls.filter(any -> ready));
+    }
+
+    /** Tells whether members reach each other in another way than the spec declares. */
+    private boolean differs() {
+        boolean encrypted = declared != null;
+        return peerUrls.isEmpty()
+                ? templates.stream().anyMatch(template -> Objects.isNull(template.tls()) == encrypted)
+                        || (!templates.isEmpty()
+                                && templates.stream().allMatch(template -> listensForBoth(template.tls())))
+                : peerUrls.stream().anyMatch(url -> Addresses.isEncrypted(url) != encrypted);
+    }
+
+    private static boolean listensForBoth(@Nullable MemberTls tls) {
+        return tls != null && tls.peers() == Clients.OPTIONAL;
+    }
+}

@@ -1,0 +1,117 @@
+package io.operatorlib.etcd.internal.cluster.secrets;
+
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.Credentials;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the operator knows of the certificates that a spec declares.
+ *
+ * @param trust identifies the authorities that members have to trust; empty if they are not known
+ * @param problems of the Secrets
+ */
+public record ClusterTls(Optional<String> trust, List<String> problems) {
+    /** Why etcd was not asked, right after the start of the operator. */
+    public static final String NOT_READ = "the Secrets of the cluster have not been read yet";
+
+    private static final int TRUST_BYTES = 8;
+
+    public ClusterTls {
+        problems = List.copyOf(problems);
+    }
+
+    public static ClusterTls of(Observed<ClusterSpec, ?> seen) {
+        var read = named(seen);
+        var named = read.known().orElse(NamedSecrets.NONE);
+        var problems = read instanceof ExternalState.Unknown<NamedSecrets> unknown && !unknown.pending()
+                ? List.of(unknown.reason())
+                : named.problems();
+        var tls = seen.spec().tls();
+        var trust = tls != null && tls.secrets() != null
+                ? identify(named.authorities())
+                : IssuedSecret.find(seen, SecretNames.authority(seen.meta()))
+                        .flatMap(secret -> identify(secret.authorities()));
+        return new ClusterTls(trust, problems);
+    }
+
+    /** The earliest end of a certificate; empty if there is none. Reads all certificates, which takes a moment. */
+    public static Optional<Instant> expiry(Observed<ClusterSpec, ?> seen) {
+        var tls = seen.spec().tls();
+        if (tls == null) {
+            return Optional.empty();
+        }
+        return tls.secrets() == null
+                ? seen.owned(IssuedSecret.class).stream()
+                        .flatMap(secret -> secret.certificate().expiry().stream())
+                        .min(Instant::compareTo)
+                : seen.externalState(NamedSecrets.class)
+                        .known()
+                        .map(NamedSecrets::expiry)
+                        .filter(end -> !end.equals(Instant.MAX));
+    }
+
+    /** Tells whether the Secrets that the spec names have not been read since the start of the operator, or since an edit. */
+    public static boolean isPending(Observed<ClusterSpec, ?> seen) {
+        return named(seen) instanceof ExternalState.Unknown<NamedSecrets> unknown && unknown.pending();
+    }
+
+    /** The Secrets that the spec names now. */
+    public static ExternalState<NamedSecrets> named(Observed<ClusterSpec, ?> seen) {
+        if (!NamedSecrets.areNamed(seen.spec())) {
+            return ExternalState.known(NamedSecrets.NONE);
+        }
+        var read = seen.externalState(NamedSecrets.class);
+        return read.known().filter(named -> !named.isFor(seen.spec())).isPresent()
+                ? ExternalState.pending(NOT_READ)
+                : read;
+    }
+
+    /** Tells whether the operator has an authority with its key. It has none while that of a deleted Secret is replaced. */
+    public static boolean canIssue(Observed<ClusterSpec, ?> seen) {
+        return IssuedSecret.find(seen, SecretNames.authority(seen.meta()))
+                .filter(authority -> !authority.certificate().key().isEmpty())
+                .isPresent();
+    }
+
+    /**
+     * With which the operator asks members.
+     *
+     * @param issued whether the members have certificates that the operator has issued
+     */
+    public static Credentials credentials(Observed<ClusterSpec, ?> seen, boolean issued) {
+        var named = seen.externalState(NamedSecrets.class)
+                .known()
+                .map(NamedSecrets::credentials)
+                .orElse(Credentials.NONE);
+        return IssuedSecret.find(seen, SecretNames.client(seen.meta().name()))
+                .filter(client -> issued)
+                .map(client -> new Credentials(
+                        client.authorities(),
+                        client.certificate().chain(),
+                        client.certificate().key(),
+                        named.user(),
+                        named.password()))
+                .orElse(named);
+    }
+
+    /** A short text that differs for other authorities. */
+    public static Optional<String> identify(String authorities) {
+        if (authorities.isBlank()) {
+            return Optional.empty();
+        }
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(authorities.getBytes(StandardCharsets.UTF_8));
+            return Optional.of(HexFormat.of().formatHex(hash, 0, TRUST_BYTES));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

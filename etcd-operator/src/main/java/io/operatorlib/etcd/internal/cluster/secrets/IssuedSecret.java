@@ -1,0 +1,94 @@
+package io.operatorlib.etcd.internal.cluster.secrets;
+
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Observed;
+import io.operatorlib.Selection;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
+import io.operatorlib.tls.Certificate;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A Secret with a certificate or a password that the operator has issued.
+ *
+ * @param member the name of the member to which it belongs; empty for that of clients and that of the authority
+ * @param authorities the certificates to trust, in PEM
+ * @param certificate without its key if it belongs to a member, whose key the operator does not need
+ * @param next the authority that will replace this one, if it is one
+ * @param password of the {@link OperatorUser}; empty in Secrets with certificates
+ */
+public record IssuedSecret(
+        String namespace,
+        String name,
+        String uid,
+        String member,
+        String authorities,
+        Certificate certificate,
+        Certificate next,
+        String password) {
+
+    /** Those of all clusters. */
+    public static final Selection<V1Secret, IssuedSecret> SELECTION =
+            Selection.of(V1Secret.class).withLabel(Labels.APP, "etcd").transform(IssuedSecret.class, IssuedSecret::of);
+
+    public static final String NEXT_CERTIFICATE = "next.crt";
+    public static final String NEXT_KEY = "next.key";
+
+    public static IssuedSecret of(V1Secret secret) {
+        var meta = Objects.requireNonNullElseGet(secret.getMetadata(), V1ObjectMeta::new);
+        Map<String, byte[]> data = Objects.requireNonNullElse(secret.getData(), Map.of());
+        String member = Objects.requireNonNullElse(meta.getLabels(), Map.<String, String>of())
+                .getOrDefault(Labels.MEMBER, "");
+        return new IssuedSecret(
+                Objects.requireNonNullElse(meta.getNamespace(), ""),
+                Objects.requireNonNullElse(meta.getName(), ""),
+                Objects.requireNonNullElse(meta.getUid(), ""),
+                member,
+                text(data, Files.COMMON.authorities()),
+                new Certificate(
+                        text(data, Files.COMMON.certificate()), member.isEmpty() ? text(data, Files.COMMON.key()) : ""),
+                new Certificate(text(data, NEXT_CERTIFICATE), text(data, NEXT_KEY)),
+                text(data, "password"));
+    }
+
+    /** The Secret with this name, if the operator has issued one for the cluster. */
+    public static Optional<IssuedSecret> find(Observed<?, ?> seen, String name) {
+        return seen.owned(IssuedSecret.class).stream()
+                .filter(secret -> secret.name().equals(name))
+                .findFirst();
+    }
+
+    /** The text of a file; empty if there is none. */
+    static String text(Map<String, byte[]> data, String file) {
+        byte[] bytes = data.get(file);
+        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** The text of a file, as far as it is known. */
+    public String file(String name) {
+        return switch (name) {
+            case "ca.crt" -> authorities;
+            case "tls.crt" -> certificate.chain();
+            case "tls.key" -> certificate.key();
+            case NEXT_CERTIFICATE -> next.chain();
+            case NEXT_KEY -> next.key();
+            default -> "";
+        };
+    }
+
+    /** A Secret with the metadata that the steps of a plan need. */
+    public V1Secret named() {
+        return new V1Secret()
+                .metadata(new V1ObjectMeta().namespace(namespace).name(name).uid(uid));
+    }
+
+    /** Never contains a private key. */
+    @Override
+    public String toString() {
+        return "IssuedSecret[" + name + ", " + certificate + "]";
+    }
+}

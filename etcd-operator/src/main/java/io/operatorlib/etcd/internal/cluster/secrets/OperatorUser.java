@@ -1,0 +1,61 @@
+package io.operatorlib.etcd.internal.cluster.secrets;
+
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The operator's own user in a cluster with {@code spec.authentication}. Its password is random and never changes, so no edit of a
+ * user's Secret locks the operator out.
+ */
+public record OperatorUser(String password) {
+    public static final String NAME = "etcd-operator";
+
+    private static final int PASSWORD_BYTES = 24;
+
+    /** Empty until its Secret exists. */
+    public static Optional<OperatorUser> find(Observed<?, ?> seen) {
+        return IssuedSecret.find(seen, SecretNames.operatorUser(seen.meta()))
+                .map(IssuedSecret::password)
+                .filter(password -> !password.isEmpty())
+                .map(OperatorUser::new);
+    }
+
+    /** A Secret with a new password. */
+    public static V1Secret secret(Observed<?, ?> seen) {
+        var random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        var data = new TreeMap<String, byte[]>();
+        data.put("username", NAME.getBytes(StandardCharsets.UTF_8));
+        data.put("password", HexFormat.of().formatHex(random).getBytes(StandardCharsets.UTF_8));
+        return new V1Secret()
+                .metadata(seen.ownedMeta(SecretNames.operatorUser(seen.meta())).labels(Labels.of(seen.meta())))
+                .type("kubernetes.io/basic-auth")
+                .immutable(true)
+                .data(data);
+    }
+
+    /** A hash of a text that cannot be computed, or used to guess the text, without this user's password. */
+    public String digest(String text) {
+        try {
+            // a truncated variant of SHA-2, so a known hash cannot be extended
+            var hash = MessageDigest.getInstance("SHA-512/224");
+            return HexFormat.of().formatHex(hash.digest((password + text).getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-512/224", e);
+        }
+    }
+
+    /** Never contains the password. */
+    @Override
+    public String toString() {
+        return "OperatorUser";
+    }
+}

@@ -1,0 +1,23 @@
+package io.operatorlib.etcd.internal.cluster.secrets;
+
+import io.operatorlib.Meta;
+
+/** The names of the Secrets with the certificates of a cluster. That of a member is named after it. */
+public final class SecretNames {
+    private SecretNames() {}
+
+    /** The certificate authority with its key. */
+    public static String authority(Meta cluster) {
+        return cluster.name() + "-ca";
+    }
+
+    /** The certificate for applications, the operator and its backups. */
+    public static String client(String cluster) {
+        return cluster + "-client";
+    }
+
+    /** The password of the {@link OperatorUser}. */
+    public static String operatorUser(Meta cluster) {
+        return cluster.name() + "-operator-user";
+    }
+}

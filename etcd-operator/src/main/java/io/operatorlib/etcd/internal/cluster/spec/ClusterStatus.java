@@ -1,0 +1,81 @@
+package io.operatorlib.etcd.internal.cluster.spec;
+
+import io.operatorlib.crd.Description;
+import io.operatorlib.etcd.EtcdClusterStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The observed state of an etcd cluster with all its fields. {@link EtcdClusterStatus} has those of the first release: programs
+ * use its constructor, so it cannot have more.
+ */
+@Description(
+        "The observed state of the cluster. While etcd does not answer, the fields that only etcd knows are missing.")
+public record ClusterStatus(
+        @Description("Summary in one word: Bootstrapping, Running, Changing, Degraded, Unknown, QuorumLost, Hibernated,"
+                + " Paused or Failed. The conditions give the reason.")
+        String phase,
+
+        @Description("Number of voting members in etcd's member list.") @Nullable
+        Integer voters,
+
+        @Description("Number of voting members that answer.") @Nullable
+        Integer ready,
+
+        @Description("Lowest etcd version that a member runs.") @Nullable
+        String version,
+
+        @Description("etcd's ID of the cluster, in hexadecimal digits.") @Nullable
+        String clusterId,
+
+        @Description("Name of the member that is the leader, which is also the name of its pod.") @Nullable
+        String leader,
+
+        @Description("Name of the Service through which clients reach the voting members, on port 2379.") @Nullable
+        String clientService,
+
+        @Description("The members, and the pods and volumes of former members that still exist.")
+        List<EtcdClusterStatus.MemberStatus> members,
+
+        @Description("The change of the members that is under way. Missing if they match the spec.") @Nullable
+        Rollout rollout,
+
+        @Description("Time at which the first certificate of the cluster expires, unless it is renewed before. Missing"
+                + " without certificates.")
+        @Nullable
+        String certificateExpiry) {
+
+    /** The progress of a change that is rolled out to the members one at a time. */
+    public record Rollout(
+            @Description("Summary, for example: 3.5.35: 1/3.")
+            String progress,
+
+            @Description("The etcd versions that all members will run one after the other, up to the one in the spec.")
+            List<String> path,
+
+            @Description("Number of members that have been changed in the current step.")
+            int updated,
+
+            @Description("What the next step waits for, or is.")
+            String message) {}
+
+    /** The fields of the first release. */
+    public EtcdClusterStatus common() {
+        return new EtcdClusterStatus(phase, voters, ready, version, clusterId, leader, clientService, members);
+    }
+
+    /** A status with the fields of the first release. */
+    public static ClusterStatus of(EtcdClusterStatus status) {
+        return new ClusterStatus(
+                status.phase(),
+                status.voters(),
+                status.ready(),
+                status.version(),
+                status.clusterId(),
+                status.leader(),
+                status.clientService(),
+                status.members(),
+                null,
+                null);
+    }
+}

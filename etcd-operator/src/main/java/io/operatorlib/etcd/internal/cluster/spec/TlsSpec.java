@@ -1,0 +1,128 @@
+package io.operatorlib.etcd.internal.cluster.spec;
+
+import com.google.gson.annotations.SerializedName;
+import io.operatorlib.crd.Description;
+import io.operatorlib.crd.MaxLength;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The encryption of a cluster. */
+public record TlsSpec(
+        @Description(
+                "Which connections clients may open. Required: only encrypted ones, with a certificate that the cluster's"
+                        + " authority has signed. Optional: also plain text, on the same port, until all clients have been changed"
+                        + " to TLS. Members always encrypt the connections between them.")
+        Clients clients,
+
+        @Description("Secrets with certificates from elsewhere, for example from cert-manager. Default: the operator"
+                + " issues certificates and renews them; the Secret NAME-client has one for applications.")
+        @Nullable
+        Secrets secrets) {
+
+    /** The field of {@code spec.legacy} with the settings of the CoreOS operator. */
+    static final String LEGACY = "TLS";
+
+    /** Tells whether members refuse clients in plain text. */
+    public boolean isRequired() {
+        return clients == Clients.REQUIRED;
+    }
+
+    /** Tells whether members have their certificates from the same place with the other settings. */
+    public boolean hasMembersOf(TlsSpec other) {
+        return secrets == null ? other.secrets == null : secrets.hasMembersOf(other.secrets);
+    }
+
+    /** Which connections clients may open. */
+    public enum Clients {
+        /** Plain text and TLS. */
+        @SerializedName("Optional")
+        OPTIONAL,
+        /** TLS with a client certificate. */
+        @SerializedName("Required")
+        REQUIRED
+    }
+
+    /** The names of the files in Secrets. */
+    public enum Layout {
+        /** {@code tls.crt}, {@code tls.key} and {@code ca.crt}. */
+        @SerializedName("CertManager")
+        CERT_MANAGER,
+        /** {@code server.crt}, {@code peer.crt}, {@code etcd-client.crt}, and their keys and authorities. */
+        @SerializedName("CoreOS")
+        CORE_OS
+    }
+
+    /** Secrets in the namespace of the cluster. */
+    public record Secrets(
+            @Description("Name of the Secret with the certificate that members show to clients. It must be valid for"
+                    + " *.NAME.NAMESPACE.svc and for the Service NAME-client, and for servers and clients.")
+            @MaxLength(253)
+            String server,
+
+            @Description("Name of the Secret with the certificate that members show to each other. Default: the same.")
+            @MaxLength(253)
+            @Nullable
+            String peer,
+
+            @Description("Name of the Secret with the certificate with which the operator and its backups ask etcd.")
+            @MaxLength(253)
+            String client,
+
+            @Description(
+                    "Names of the files in the Secrets. CertManager: tls.crt, tls.key and ca.crt. CoreOS: those that the"
+                            + " CoreOS operator requires, such as server.crt, server.key and server-ca.crt. Default: CertManager.")
+            @Nullable
+            Layout layout) {
+
+        /** The certificate of members between them. */
+        public String peers() {
+            return peer == null ? server : peer;
+        }
+
+        /** Tells whether members have the same Secrets with these ones; the client's may differ. */
+        public boolean hasMembersOf(@Nullable Secrets other) {
+            return other != null && server.equals(other.server) && peers().equals(other.peers());
+        }
+
+        public Files serverFiles() {
+            return layout == Layout.CORE_OS ? Files.of("server") : Files.COMMON;
+        }
+
+        public Files peerFiles() {
+            return layout == Layout.CORE_OS ? Files.of("peer") : Files.COMMON;
+        }
+
+        public Files clientFiles() {
+            return layout == Layout.CORE_OS ? Files.of("etcd-client") : Files.COMMON;
+        }
+    }
+
+    /** The names of the files of one certificate. */
+    public record Files(String certificate, String key, String authorities) {
+        /** Those of the type {@code kubernetes.io/tls}, with the authority that cert-manager adds. */
+        public static final Files COMMON = new Files("tls.crt", "tls.key", "ca.crt");
+
+        /** Those that the CoreOS operator requires. */
+        public static Files of(String purpose) {
+            return new Files(purpose + ".crt", purpose + ".key", purpose + "-ca.crt");
+        }
+    }
+
+    /**
+     * The settings of a manifest for the CoreOS operator: {@code TLS.static}, with the Secrets of members and of the operator.
+     *
+     * @return null if there are none, or if one of the Secrets is missing
+     */
+    public static @Nullable TlsSpec ofLegacy(@Nullable Map<String, ?> legacy) {
+        if (legacy == null
+                || !(legacy.get(LEGACY) instanceof Map<?, ?> tls)
+                || !(tls.get("static") instanceof Map<?, ?> named)
+                || !(named.get("member") instanceof Map<?, ?> member)
+                || !(member.get("serverSecret") instanceof String server)
+                || !(member.get("peerSecret") instanceof String peer)
+                || !(named.get("operatorSecret") instanceof String client)) {
+            return null;
+        }
+        return new TlsSpec(Clients.REQUIRED, new Secrets(server, peer, client, Layout.CORE_OS));
+    }
+}

@@ -1,0 +1,267 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
+import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
+import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Bootstraps a cluster, once. {@link BootstrapRecord} describes the states.
+ *
+ * <p><b>Guarantees.</b> A pod that could start a new etcd cluster is created only after the bootstrap record, and runs only
+ * after its UID is in that record. If a cluster has pods or volumes but no record, the record is recreated as that of a
+ * cluster that has formed. A bootstrap is wiped only while the pods that can have run are fewer than a quorum.
+ */
+public final class Bootstrap {
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final MemberInventory inventory;
+    private final Extensions extensions;
+
+    public Bootstrap(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Extensions extensions) {
+        this.seen = seen;
+        this.inventory = inventory;
+        this.extensions = extensions;
+    }
+
+    /** There is no bootstrap record: creates one. */
+    public NextSteps withoutRecord() {
+        if (!inventory.names().isEmpty()) {
+            return recreateRecord();
+        }
+        int size = SpecCheck.size(seen.spec());
+        if (size == 0) {
+            return NextSteps.waiting(
+                    Plan.withoutStatus(), Reason.HIBERNATED, "the cluster has not started, because spec.size is 0");
+        }
+        var initialData = extensions.initialData();
+        var problem = initialData.problem(seen.spec());
+        if (problem.isPresent()) {
+            return NextSteps.blocked(Plan.withoutStatus(), Reason.SPEC_INVALID, problem.get());
+        }
+        var unavailable = initialData.unavailable(seen.spec());
+        if (unavailable.isPresent()) {
+            return NextSteps.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, unavailable.get());
+        }
+        var tls = ClusterTls.of(seen);
+        if (!tls.problems().isEmpty()) {
+            return NextSteps.blocked(Plan.withoutStatus(), Reason.SECRET_INVALID, String.join("; ", tls.problems()));
+        }
+        if (seen.spec().tls() != null && tls.trust().isEmpty()) {
+            return NextSteps.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, "certificates are being issued");
+        }
+        var source = initialData.source(seen.spec());
+        // the other members join the one that restores the snapshot, so that all have the same data
+        int seeds = source.isPresent() ? 1 : size;
+        var names = MemberNames.draw(seen.meta().name(), seen.nonce(), seeds, List.of());
+        String token = seen.meta().uid() + "-" + MemberNames.suffix(seen.nonce());
+        var record = BootstrapRecord.of(seen, names, token, MemberTemplate.of(seen), source);
+        var plan = ClusterResources.plan(seen, seeds).create(record.configMap(seen));
+        return NextSteps.waiting(
+                        seeds(plan, record),
+                        Reason.BOOTSTRAPPING,
+                        "bootstrapping with the seed members " + String.join(", ", record.seeds()))
+                .with(record);
+    }
+
+    /** The record exists, and is not armed: the seed members' pods still have their scheduling gates. */
+    public NextSteps unarmed(V1ConfigMap map, BootstrapRecord record) {
+        boolean opened = inventory.pods().values().stream()
+                .anyMatch(pod -> record.seeds().contains(pod.name()) && !pod.gated());
+        if (!opened && specChanged(record)) {
+            return wipe(map);
+        }
+        boolean complete = record.seeds().stream().allMatch(this::exists);
+        var plan = ClusterResources.plan(seen, record.seeds().size());
+        if (!complete && !opened) {
+            return NextSteps.waiting(
+                            seeds(plan, record), Reason.BOOTSTRAPPING, "the pods of the seed members are being created")
+                    .with(record);
+        }
+        var uids = new TreeMap<String, String>();
+        inventory.pods().values().stream()
+                .filter(pod -> record.seeds().contains(pod.name()))
+                .forEach(pod -> uids.put(pod.name(), pod.uid()));
+        plan = plan.patch(map, BootstrapRecord.arm(uids));
+        for (String seed : uids.keySet()) {
+            plan = openGate(plan, seed);
+        }
+        return NextSteps.waiting(plan, Reason.BOOTSTRAPPING, "the seed members are being started")
+                .with(record);
+    }
+
+    /** The record is armed, and etcd has never answered a quorum read. */
+    public NextSteps armed(V1ConfigMap map, BootstrapRecord record, ExternalState.Unknown<Membership> membership) {
+        if (specChanged(record) && neverFormed(record)) {
+            return wipe(map);
+        }
+        var plan = ClusterResources.plan(seen, record.seeds().size());
+        for (var seed : record.armed().entrySet()) {
+            var pod = inventory.pods().get(seed.getKey());
+            if (pod != null && pod.gated() && pod.uid().equals(seed.getValue())) {
+                plan = openGate(plan, seed.getKey());
+            }
+        }
+        return new UnreachableCluster(seen, inventory, record, extensions).nextSteps(plan, membership);
+    }
+
+    /** The bootstrap is being undone: its pods are deleted, then its volumes, then the record. */
+    public NextSteps wiping(V1ConfigMap map, BootstrapRecord record) {
+        var plan = Plan.<ClusterStatus>withoutStatus();
+        if (mayHaveRun(record) >= Quorum.of(record.seeds().size())) {
+            return NextSteps.waiting(
+                            plan.patch(map, BootstrapRecord.removeAnnotation(BootstrapRecord.WIPING)),
+                            Reason.BOOTSTRAPPING,
+                            "the bootstrap continues, because seed members have started")
+                    .with(record);
+        }
+        for (var pod : inventory.pods().values()) {
+            plan = pod.terminating() ? plan : plan.deleteUnchanged(pod.named());
+        }
+        if (inventory.pods().isEmpty()) {
+            for (var claim : inventory.claims().values()) {
+                boolean going = Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp() != null;
+                plan = going ? plan : plan.delete(claim);
+            }
+        }
+        if (inventory.names().isEmpty()) {
+            plan = plan.delete(map);
+        }
+        return NextSteps.waiting(
+                plan, Reason.BOOTSTRAPPING, "a bootstrap that never formed a cluster is being undone and repeated");
+    }
+
+    /**
+     * Begins to undo the bootstrap. The result has no record, so that the reconciler does not report the changed fields
+     * as ignored: the next bootstrap uses them.
+     */
+    private static NextSteps wipe(V1ConfigMap map) {
+        return NextSteps.waiting(
+                Plan.<ClusterStatus>withoutStatus()
+                        .patch(map, BootstrapRecord.annotate(BootstrapRecord.WIPING, "the spec was corrected"))
+                        .event("BootstrapRepeated", "the spec was changed before any member had run"),
+                Reason.BOOTSTRAPPING,
+                "the spec was changed before any member had run: the bootstrap is repeated");
+    }
+
+    private boolean specChanged(BootstrapRecord record) {
+        return !record.template().differences(MemberTemplate.of(seen)).isEmpty()
+                || !extensions.initialData().matches(record.restore(), seen.spec());
+    }
+
+    /** Tells whether all armed pods still exist, and those that can have run are fewer than a quorum. */
+    private boolean neverFormed(BootstrapRecord record) {
+        boolean allThere = record.armed().size() == record.seeds().size()
+                && record.armed().entrySet().stream().allMatch(seed -> {
+                    var pod = inventory.pods().get(seed.getKey());
+                    return pod != null && pod.uid().equals(seed.getValue());
+                });
+        return allThere && mayHaveRun(record) < Quorum.of(record.seeds().size());
+    }
+
+    private long mayHaveRun(BootstrapRecord record) {
+        return inventory.pods().values().stream()
+                .filter(pod -> record.seeds().contains(pod.name()) && !pod.neverRan())
+                .count();
+    }
+
+    /** Recreates a deleted record from the annotations of the members' pods and volume claims, which hold a copy. */
+    private NextSteps recreateRecord() {
+        var uids = new TreeMap<String, String>();
+        inventory.pods().values().forEach(pod -> uids.put(pod.name(), pod.uid()));
+        var copy = inventory.pods().values().stream()
+                .map(PodView::annotations)
+                .findFirst()
+                .or(() -> inventory.claims().values().stream()
+                        .map(claim -> Objects.requireNonNullElse(
+                                Objects.requireNonNull(claim.getMetadata()).getAnnotations(), Map.<String, String>of()))
+                        .findFirst())
+                .orElse(Map.of());
+        String token = copy.get(Annotations.TOKEN);
+        String id = copy.get(Annotations.CLUSTER_ID);
+        String template = copy.get(Annotations.TEMPLATE);
+        String name = BootstrapRecord.configMapName(seen.meta().name());
+        if (token == null || id == null || template == null) {
+            return NextSteps.blocked(
+                    Plan.withoutStatus(),
+                    Reason.BOOTSTRAP_BROKEN,
+                    "the ConfigMap " + name
+                            + " was deleted, and so were the members' annotations from which it could be"
+                            + " recreated");
+        }
+        var names = List.copyOf(inventory.names());
+        var record = new BootstrapRecord(
+                        token,
+                        Long.parseUnsignedLong(id, 16),
+                        names,
+                        MemberTemplate.parse(template),
+                        Map.of(),
+                        List.of(),
+                        false,
+                        false,
+                        BootstrapRecord.RolloutState.NEW,
+                        Optional.empty())
+                .asFormed(uids, names);
+        return NextSteps.waiting(
+                        Plan.<ClusterStatus>withoutStatus()
+                                .create(record.configMap(seen))
+                                .warningEvent(
+                                        "LatchRestored",
+                                        "the ConfigMap " + name + " was deleted, and recreated from the members'"
+                                                + " annotations"),
+                        Reason.CHANGING,
+                        "the ConfigMap " + name + " was deleted, and is being recreated from the members' annotations")
+                .with(record);
+    }
+
+    /** Tells whether a seed member has a pod that can still run. */
+    private boolean exists(String seed) {
+        var pod = inventory.pods().get(seed);
+        return pod != null && !pod.terminating() && !pod.ended();
+    }
+
+    private Plan<ClusterStatus> seeds(Plan<ClusterStatus> before, BootstrapRecord record) {
+        var plan = before;
+        var render = new MemberPod(seen, record, extensions.initialData());
+        for (String seed : record.seeds()) {
+            if (record.template().persistent() != null && !inventory.claims().containsKey(seed)) {
+                plan = plan.create(MemberVolume.claim(seen, record, record.template(), seed));
+            }
+            if (!inventory.pods().containsKey(seed)) {
+                plan = plan.create(render.seed(seed));
+            }
+        }
+        return plan;
+    }
+
+    private Plan<ClusterStatus> openGate(Plan<ClusterStatus> plan, String name) {
+        return openGate(plan, Objects.requireNonNull(inventory.pods().get(name)));
+    }
+
+    /** Removes a pod's scheduling gate, so that it can start. */
+    static Plan<ClusterStatus> openGate(Plan<ClusterStatus> plan, PodView pod) {
+        var none = new LinkedHashMap<String, Object>();
+        none.put("schedulingGates", null);
+        return plan.patch(pod.named(), Map.of("spec", none));
+    }
+}

@@ -1,0 +1,115 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The templates from which the members of a cluster were made, compared with its spec. */
+final class MemberTemplates {
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final MemberInventory inventory;
+    private final BootstrapRecord record;
+    private final RolloutGate gate;
+
+    MemberTemplates(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            MemberInventory inventory,
+            BootstrapRecord record,
+            RolloutGate gate) {
+        this.seen = seen;
+        this.inventory = inventory;
+        this.record = record;
+        this.gate = gate;
+    }
+
+    /** What the members should become now. */
+    RolloutTarget target(Membership membership) {
+        var voters = membership.voters();
+        var serving = voters.stream().filter(Membership.Member::serving).findFirst();
+        return target(
+                voters.stream().map(this::name).toList(),
+                serving.map(this::name),
+                voters.stream().flatMap(voter -> release(voter).stream()).toList(),
+                membership.members().stream().map(Membership.Member::peerUrl).toList());
+    }
+
+    /** What the members should become now, while etcd does not answer. */
+    RolloutTarget targetOfPods() {
+        var names = List.copyOf(inventory.names());
+        return target(names, names.stream().findFirst(), List.of(), List.of());
+    }
+
+    private RolloutTarget target(
+            List<String> members, Optional<String> example, List<EtcdRelease> observed, List<String> peerUrls) {
+        var present = example.map(name -> inventory.template(name, record)).orElseGet(record::template);
+        var templates =
+                members.stream().map(name -> inventory.template(name, record)).toList();
+        return gate.applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls), present);
+    }
+
+    private String name(Membership.Member member) {
+        return Addresses.memberName(seen.meta(), member.peerUrl());
+    }
+
+    /** The rollout of the target to these members. */
+    Rollout rollout(List<Member> members, RolloutTarget target, Membership membership) {
+        var listed = new TreeMap<String, Membership.Member>();
+        membership.members().forEach(member -> listed.put(name(member), member));
+        boolean persistent = record.template().persistent() != null;
+        return new Rollout(
+                members.stream()
+                        .map(member -> unit(member, Optional.ofNullable(listed.get(member.name())), persistent))
+                        .toList(),
+                target,
+                persistent,
+                record.rollouts().minor());
+    }
+
+    /** The rollout of the target, as far as the pods show it, while etcd does not answer. */
+    Rollout rolloutOfPods(RolloutTarget target) {
+        boolean persistent = record.template().persistent() != null;
+        return new Rollout(
+                record.formed().stream()
+                        .map(name -> new Member(name, 0, MemberState.VOTER_SILENT, false))
+                        .map(member -> unit(member, Optional.empty(), persistent))
+                        .toList(),
+                target,
+                persistent,
+                record.rollouts().minor());
+    }
+
+    private Rollout.Unit unit(Member member, Optional<Membership.Member> listed, boolean persistent) {
+        MemberTemplate template = inventory.template(member.name(), record);
+        var pod = Optional.ofNullable(inventory.pods().get(member.name()));
+        return new Rollout.Unit(
+                member,
+                template,
+                listed.flatMap(MemberTemplates::release),
+                persistent
+                        || pod.filter(known -> known.runs(template.imageName())).isPresent(),
+                pod.filter(PodView::awaitsRestart).isPresent(),
+                pod.filter(PodView::ready).isPresent(),
+                pod.flatMap(PodView::trouble).isPresent());
+    }
+
+    private static Optional<EtcdRelease> release(Membership.Member member) {
+        return member.health() instanceof Membership.Serving serving
+                ? EtcdRelease.parse(serving.version())
+                : Optional.empty();
+    }
+}

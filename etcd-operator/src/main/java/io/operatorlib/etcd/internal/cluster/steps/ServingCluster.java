@@ -1,0 +1,193 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Decision;
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Move;
+import io.operatorlib.etcd.Planner;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.membership.Quorum;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster whose etcd answers. The {@link Planner} decides on its membership; if that has nothing to do, the {@link Rollout}
+ * changes members that do not match the spec.
+ */
+public final class ServingCluster {
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final MemberInventory inventory;
+    private final V1ConfigMap map;
+    private final BootstrapRecord record;
+    private final Membership membership;
+    private final RolloutTarget target;
+    private final List<Member> members;
+    private final Rollout rollout;
+    private final RolloutGate gate;
+    private final InitialData initialData;
+
+    public ServingCluster(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            MemberInventory inventory,
+            V1ConfigMap map,
+            BootstrapRecord record,
+            Membership membership,
+            Extensions extensions) {
+        this.seen = seen;
+        this.inventory = inventory;
+        this.map = map;
+        this.record = record;
+        this.membership = membership;
+        this.gate = extensions.gates().of(seen, inventory, record);
+        this.initialData = extensions.initialData();
+        var templates = new MemberTemplates(seen, inventory, record, gate);
+        this.target = templates.target(membership);
+        this.members = inventory.members(membership, target.template());
+        this.rollout = templates.rollout(members, target, membership);
+    }
+
+    public NextSteps nextSteps() {
+        if (record.hibernating() && SpecCheck.size(seen.spec()) == 0) {
+            return new Hibernation(seen, inventory, record, initialData)
+                    .nextSteps()
+                    .with(members);
+        }
+        return decided().with(record).with(members).with(target).with(rollout);
+    }
+
+    private NextSteps decided() {
+        int size = canGrow() ? rollout.size(SpecCheck.size(seen.spec())) : sizeWithoutAuthority();
+        var rolloutSteps = new RolloutSteps(seen, inventory, record, membership, target);
+        var handOver = rollout.beforeRemoval(size);
+        if (handOver.isPresent()) {
+            return rolloutSteps.of(base(size, false), handOver.get());
+        }
+        var decision = Planner.plan(rollout.members(), size);
+        if (decision instanceof Decision.Settled) {
+            if (gate.holds(target) && !isCorrupt()) {
+                return rolloutSteps.of(gate.requested(base(size, false)), gate.waiting());
+            }
+            var step = isCorrupt() ? new Rollout.Done() : rolloutSteps.next(rollout);
+            if (step instanceof Rollout.Done) {
+                return settled(gate.ended(base(size, false)));
+            }
+            boolean blocked = step instanceof Rollout.Wait wait && wait.blocked();
+            return rolloutSteps.of(base(size, !blocked), step);
+        }
+        if (decision instanceof Decision.Wait wait) {
+            return rollout.repair()
+                    .map(step -> rolloutSteps.of(base(size, false), step))
+                    .orElseGet(() -> waiting(base(size, rollout.isUnderWay()), wait));
+        }
+        if (decision instanceof Decision.Blocked blocked) {
+            return NextSteps.blocked(base(size, false), blocked.reason(), blocked.message());
+        }
+        var move = ((Decision.Do) decision).move();
+        if (move instanceof Move.Promote promote) {
+            var unfit = rollout.unfit(promote.member());
+            if (unfit.isPresent()) {
+                return rolloutSteps.of(base(size, false), unfit.get());
+            }
+        }
+        return new MembershipSteps(
+                        seen,
+                        inventory,
+                        map,
+                        record,
+                        membership,
+                        target.template(),
+                        minAvailable(size, false),
+                        initialData)
+                .of(base(size, false), move);
+    }
+
+    /** Tells whether a new member can get a certificate that the others trust. */
+    private boolean canGrow() {
+        return !target.template().hasIssuedCertificate() || ClusterTls.canIssue(seen);
+    }
+
+    /** Members restart to trust another authority first: one that waits for its certificate would prevent that. */
+    private int sizeWithoutAuthority() {
+        return Math.min(SpecCheck.size(seen.spec()), membership.voters().size());
+    }
+
+    /**
+     * What is done in any case: Services, the PodDisruptionBudget, labels, and the bootstrap record.
+     *
+     * @param size the number of voting members for which the planner plans
+     * @param changes whether members are being changed, one after the other
+     */
+    private Plan<ClusterStatus> base(int size, boolean changes) {
+        var resources = ClusterResources.planKeeping(seen, minAvailable(size, changes));
+        var plan = labelled(new FormedRecord(seen, map, record, membership).recorded(resources, target));
+        return target.isActive() ? MemberPatches.ofMetadata(plan, seen, inventory, record, target.template()) : plan;
+    }
+
+    private NextSteps waiting(Plan<ClusterStatus> plan, Decision.Wait wait) {
+        String trouble = UnreachableCluster.trouble(inventory.pods().values());
+        if (trouble.isEmpty()) {
+            return NextSteps.waiting(plan, wait.reason(), wait.message());
+        }
+        String advice = rollout.isUnderWay() ? ". The spec is being rolled out: if it is the cause, correct it" : "";
+        return NextSteps.waiting(plan, wait.reason(), wait.message() + " (" + trouble + ")" + advice);
+    }
+
+    private NextSteps settled(Plan<ClusterStatus> plan) {
+        String complaints = complaints();
+        return complaints.isEmpty()
+                ? NextSteps.waiting(plan, Reason.ALL_SERVING, "all " + members.size() + " members serve")
+                : NextSteps.blocked(plan, Reason.MEMBER_COMPLAINS, complaints);
+    }
+
+    /**
+     * The number of voting members' pods that node drains must leave. Normally that is a quorum. It is all of them while the
+     * cluster shrinks, because a removed member's pod counts as healthy until it is gone, and while members are changed,
+     * because the budget would allow an eviction beside the member that is being restarted.
+     */
+    private int minAvailable(int size, boolean changes) {
+        int voters = membership.voters().size();
+        int removed = (int) members.stream()
+                .filter(member -> member.state() == MemberState.UNLISTED_RUNNING)
+                .count();
+        return changes || removed > 0 || (size > 0 && size < voters) ? voters + removed : Quorum.of(voters);
+    }
+
+    /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
+    private boolean isCorrupt() {
+        return complaints().contains("CORRUPT");
+    }
+
+    private String complaints() {
+        return membership.members().stream()
+                .flatMap(member -> member.complaint().stream().map(text -> member.name() + " reports: " + text))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** The client Service selects pods by this label, so that clients reach voting members only. */
+    private Plan<ClusterStatus> labelled(Plan<ClusterStatus> before) {
+        var plan = inventory.labelled(before);
+        for (var member : members) {
+            var pod = inventory.pods().get(member.name());
+            if (pod != null && !pod.terminating()) {
+                String role = member.state().voter() ? Labels.VOTER : null;
+                plan = plan.label(pod.named(), Labels.ROLE, role);
+            }
+        }
+        return plan;
+    }
+}

@@ -1,5 +1,0 @@
-/** Schemas and helpers for the conversion of resources of the CoreOS etcd operator. */
-@NullMarked
-package io.operatorlib.etcd.internal.conversion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Names, labels, annotations and addresses of the objects that belong to a cluster. */
-@NullMarked
-package io.operatorlib.etcd.internal.naming;
-
-import org.jspecify.annotations.NullMarked;

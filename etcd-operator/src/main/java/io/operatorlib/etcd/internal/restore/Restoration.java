@@ -1,0 +1,128 @@
+package io.operatorlib.etcd.internal.restore;
+
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A restore of a cluster that exists. It is an annotation of the ConfigMap of the {@link BootstrapRecord}.
+ *
+ * <p><b>Flow.</b> <em>begun</em>: a new member restores the data beside the old members, which serve on → <em>replaced</em>: the
+ * new member serves, and one write has made it the only member of the record. The old members' names are kept here → the
+ * annotation is removed when all members of the restored cluster serve. {@link ExcludedMembers} reads {@code seed},
+ * {@code replaced} and {@code source} from the same JSON.
+ *
+ * @param request UID of the request for it
+ * @param restore name of the EtcdRestore
+ * @param restoreUid UID of the EtcdRestore
+ * @param seed name of the member that restores the data
+ * @param token the value of its {@code --initial-cluster-token}
+ * @param template of the members, in JSON
+ * @param how the source of the data, in JSON
+ * @param replaced the names of the old members' pods and volume claims; empty until they are replaced
+ * @param source what was restored, for people; null until then
+ */
+public record Restoration(
+        String request,
+        String restore,
+        String restoreUid,
+        String seed,
+        String token,
+        String template,
+        String how,
+        boolean keepVolumes,
+        List<String> replaced,
+        @Nullable String source) {
+    public static final String ANNOTATION = ExcludedMembers.ANNOTATION;
+
+    /** UIDs of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
+    private static final String FINISHED = EtcdCluster.GROUP + "/finished-restores";
+
+    /** The request of an EtcdRestore says the same, so only a deleted one makes this list necessary. */
+    private static final int MOST_FINISHED = 100;
+
+    private static final Gson GSON = new Gson();
+
+    /** The restore that is under way; empty if there is none. */
+    public static Optional<Restoration> find(V1ConfigMap map) {
+        return Optional.ofNullable(annotations(map).get(ANNOTATION))
+                .map(json -> GSON.fromJson(json, Restoration.class));
+    }
+
+    private static Map<String, String> annotations(V1ConfigMap map) {
+        return Objects.requireNonNullElse(
+                Objects.requireNonNull(map.getMetadata()).getAnnotations(), Map.of());
+    }
+
+    /** Tells whether an EtcdRestore has been carried out for this cluster. */
+    public static boolean isFinished(V1ConfigMap map, String restoreUid) {
+        return finished(map).contains(restoreUid);
+    }
+
+    /** The UIDs of the EtcdRestores that have been carried out. */
+    public static List<String> finished(V1ConfigMap map) {
+        return List.of(annotations(map).getOrDefault(FINISHED, "").trim().split(" +"));
+    }
+
+    public boolean isReplaced() {
+        return source != null;
+    }
+
+    /** The record of the cluster that begins with the restored data. */
+    public BootstrapRecord next(Observed<?, ?> seen) {
+        return BootstrapRecord.of(seen, List.of(seed), token, MemberTemplate.parse(template), Optional.of(how));
+    }
+
+    /** A merge patch that records the beginning. */
+    public Map<String, ?> begin() {
+        return BootstrapRecord.annotate(ANNOTATION, GSON.toJson(this));
+    }
+
+    /**
+     * A merge patch with which the cluster has the new member only.
+     *
+     * @param podUid that of the new member's pod
+     * @param old the names of the old members' pods and volume claims
+     */
+    public Map<String, ?> replace(Observed<?, ?> seen, String podUid, List<String> old, String what) {
+        var data =
+                new TreeMap<>(Objects.requireNonNull(next(seen).configMap(seen).getData()));
+        data.remove(BootstrapRecord.RESTORE);
+        var after = new Restoration(request, restore, restoreUid, seed, token, template, how, keepVolumes, old, what);
+        var annotations = new LinkedHashMap<String, Object>();
+        annotations.put(ANNOTATION, GSON.toJson(after));
+        annotations.put(BootstrapRecord.RESTORED_DATA, GSON.toJson(data));
+        annotations.put(BootstrapRecord.ARMED, GSON.toJson(Map.of(seed, podUid)));
+        annotations.put(BootstrapRecord.FORMED, seed);
+        annotations.put(BootstrapRecord.HIBERNATING, null);
+        annotations.put(BootstrapRecord.CLUSTER_VERSION, null);
+        annotations.put(BootstrapRecord.REFUSED, null);
+        return Map.of("metadata", Map.of("annotations", annotations));
+    }
+
+    /** A merge patch that records the end, so that this EtcdRestore is never carried out again. */
+    public Map<String, ?> finish(V1ConfigMap map) {
+        var all = new ArrayList<>(finished(map));
+        all.remove(restoreUid);
+        all.add(restoreUid);
+        var annotations = new LinkedHashMap<String, Object>();
+        annotations.put(
+                FINISHED,
+                String.join(" ", all.subList(Math.max(0, all.size() - MOST_FINISHED), all.size()))
+                        .trim());
+        annotations.put(ANNOTATION, null);
+        return Map.of("metadata", Map.of("annotations", annotations));
+    }
+}

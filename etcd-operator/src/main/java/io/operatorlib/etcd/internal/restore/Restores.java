@@ -1,0 +1,53 @@
+package io.operatorlib.etcd.internal.restore;
+
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Controller;
+import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Selection;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.etcd.internal.backup.OperatorImage;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import java.util.Set;
+
+/** The kind {@code EtcdRestore}: its definition and its controller. */
+public final class Restores {
+    /** The CRD with the stored version only. */
+    public static final Crd CRD = Crd.hub(RestoreSpec.KIND)
+            .description("Replaces the data of an etcd cluster with that of a snapshot or of one of its members, once.")
+            .printerColumn("Cluster", ".spec.cluster")
+            .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status")
+            .printerColumn("Status", ".status.conditions[?(@.type==\"Ready\")].reason")
+            .printerColumn("Restored", ".status.restored");
+
+    private static final Selection<V1Pod, PodView> PODS =
+            Selection.of(V1Pod.class).withLabel(Labels.APP, RestoreRequest.APP).transform(PodView.class, PodView::of);
+
+    private Restores() {}
+
+    public static Controller<RestoreSpec, RestoreStatus> controller(OperatorImage image) {
+        return image.watchedBy(Controller.of(RestoreSpec.KIND)
+                        .owns(RestoreRequest.SELECTION)
+                        .watches(
+                                RestoredCluster.SELECTION,
+                                (restore, cluster) -> concerns(restore, cluster.namespace(), cluster.name()))
+                        .watches(
+                                Progress.SELECTION,
+                                (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))
+                        .watches(PODS, Restores::restore))
+                .reconcile(seen -> RestoreReconciler.plan(seen, image.in(seen)));
+    }
+
+    private static boolean concerns(Resource<RestoreSpec, RestoreStatus> restore, String namespace, String cluster) {
+        return namespace.equals(restore.meta().namespace())
+                && cluster.equals(restore.spec().cluster());
+    }
+
+    /** The EtcdRestore for which a pod restores data. */
+    private static Set<ResourceKey> restore(PodView pod) {
+        String name = pod.annotations().get(Annotations.RESTORE);
+        return name == null ? Set.of() : Set.of(new ResourceKey(pod.namespace(), name));
+    }
+}

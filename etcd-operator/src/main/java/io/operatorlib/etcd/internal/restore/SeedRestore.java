@@ -1,0 +1,172 @@
+package io.operatorlib.etcd.internal.restore;
+
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1Capabilities;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1SecurityContext;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.operatorlib.Meta;
+import io.operatorlib.etcd.internal.backup.BackupResources;
+import io.operatorlib.etcd.internal.backup.ClientCertificate;
+import io.operatorlib.etcd.internal.backup.SnapshotAccess;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The restore of a snapshot in the pod of a new cluster's only seed member. The other members join it as learners, so all members
+ * have the same data.
+ *
+ * <p><b>Flow.</b> Three init containers run before etcd: {@code fetch-snapshot} stores the snapshot beside the future data
+ * directory and checks it → {@code restore-snapshot} makes a data directory of it, with etcd's own tool → {@code
+ * finish-restore} moves that to its place. All three can be repeated at any time: Kubernetes runs them again when a pod gets a new
+ * sandbox. A data directory that exists is kept.
+ *
+ * @param image that of the operator, whose program fetches the snapshot
+ * @param member the member of the same cluster of which a snapshot is taken, instead of the source; null if there is none
+ * @param userSecret the Secret with the user with which that member is asked; null without authentication
+ */
+public record SeedRestore(
+        String image,
+        RestoreSource source,
+        @Nullable String member,
+        @Nullable String userSecret) {
+    private static final Gson GSON = new Gson();
+
+    /** etcdutl can raise the revision of a restored snapshot from this patch of etcd 3.5 on. */
+    private static final EtcdRelease OLDEST = new EtcdRelease(5, 10);
+
+    /**
+     * Clients may have seen later revisions than that of the snapshot. This is more than any cluster writes between two
+     * snapshots, so revisions never go back for them.
+     */
+    private static final long REVISIONS_SKIPPED = 1_000_000_000;
+
+    private static final String SCRATCH_VOLUME = "tmp";
+
+    /** The restore of a stored snapshot. */
+    public SeedRestore(String image, RestoreSource source) {
+        this(image, source, null, null);
+    }
+
+    /** Why a snapshot cannot be restored, with what to do; empty if it can. */
+    public static Optional<String> problem(RestoreSource source, String version) {
+        return problem("spec.restoreFrom.", source).or(() -> problem(version));
+    }
+
+    /**
+     * Why a place of snapshots cannot be reached, with what to do; empty if it can.
+     *
+     * @param field the field that contains the store and the volume, with a dot at its end
+     */
+    public static Optional<String> problem(String field, RestoreSource source) {
+        return new SnapshotAccess(source.store(), source.volume()).problem(field);
+    }
+
+    /** Why members of this version cannot restore snapshots, with what to do; empty if they can. */
+    public static Optional<String> problem(String version) {
+        return EtcdRelease.parse(version)
+                .filter(release -> release.compareTo(OLDEST) < 0)
+                .map(release -> "spec.version is " + version + ", which cannot restore snapshots: choose 3."
+                        + OLDEST.minor() + "." + OLDEST.patch() + " or later");
+    }
+
+    public static SeedRestore parse(String json) {
+        return GSON.fromJson(json, SeedRestore.class);
+    }
+
+    public String json() {
+        return GSON.toJson(this);
+    }
+
+    /** Adds the init containers to the pod of the seed member. */
+    public void addTo(V1PodSpec pod, Meta cluster, String version, InitialData.Seed seed) {
+        var access = new SnapshotAccess(source.store(), source.volume());
+        var fetch = own(InitialData.FETCH, fetchArguments(access, cluster, version, seed), seed);
+        access.mount(fetch);
+        if (member != null && seed.tls() != null) {
+            var certificate = ClientCertificate.of(cluster.name(), seed.tls());
+            certificate.mount(fetch);
+            pod.addVolumesItem(certificate.volume(false));
+        }
+        if (member != null && userSecret != null) {
+            SnapshotAccess.addUser(fetch, userSecret);
+        }
+        pod.addInitContainersItem(fetch)
+                .addInitContainersItem(restore(seed))
+                .addInitContainersItem(own(InitialData.FINISH, folders("finish", seed), seed))
+                .addVolumesItem(new V1Volume().name(SCRATCH_VOLUME).emptyDir(new V1EmptyDirVolumeSource()));
+        access.volumes().forEach(pod::addVolumesItem);
+        if (source.serviceAccountName() != null) {
+            pod.serviceAccountName(source.serviceAccountName());
+        }
+    }
+
+    private V1Container own(String name, List<String> arguments, InitialData.Seed seed) {
+        return BackupResources.program(name, image, arguments)
+                .addVolumeMountsItem(new V1VolumeMount().name(seed.dataVolume()).mountPath(seed.mount()));
+    }
+
+    private static String scratch(InitialData.Seed seed) {
+        return seed.mount() + "/restore";
+    }
+
+    private static List<String> folders(String command, InitialData.Seed seed) {
+        return List.of("restore", command, "--data-dir", seed.dataDir(), "--scratch", scratch(seed));
+    }
+
+    private List<String> fetchArguments(SnapshotAccess access, Meta cluster, String version, InitialData.Seed seed) {
+        var arguments = new ArrayList<>(folders("fetch", seed));
+        if (member != null) {
+            arguments.addAll(List.of("--endpoints", Addresses.clientUrl(cluster, member, seed.tls() != null)));
+            return arguments;
+        }
+        String given = Objects.requireNonNullElse(source.cluster(), cluster.name());
+        String from = given.contains("/") ? given : cluster.namespace() + "/" + given;
+        if (source.file() != null) {
+            arguments.addAll(List.of("--from", access.url() + "/" + source.file(), "--without-manifest"));
+        } else {
+            String object = source.snapshot() == null ? "" : "/" + from + "/" + source.snapshot();
+            arguments.addAll(List.of("--from", access.url() + object, "--cluster", from));
+            EtcdRelease.parse(version)
+                    .ifPresent(release -> arguments.addAll(List.of("--max-version", "3." + release.minor())));
+            if (source.snapshot() == null) {
+                arguments.add("--or-file"); // the path of the CoreOS operator's manifests is that of a snapshot
+            }
+        }
+        arguments.addAll(access.options());
+        return arguments;
+    }
+
+    private static V1Container restore(InitialData.Seed seed) {
+        return new V1Container()
+                .name(InitialData.RESTORE)
+                .image(seed.image())
+                .command(List.of("etcdutl", "snapshot", "restore"))
+                .args(List.of(
+                        scratch(seed) + "/snapshot.db",
+                        "--data-dir=" + scratch(seed) + "/data",
+                        "--name=" + seed.name(),
+                        "--initial-cluster=" + seed.name() + "=" + seed.peerUrl(),
+                        "--initial-cluster-token=" + seed.token(),
+                        "--initial-advertise-peer-urls=" + seed.peerUrl(),
+                        "--bump-revision=" + REVISIONS_SKIPPED,
+                        "--mark-compacted"))
+                .terminationMessagePolicy("FallbackToLogsOnError")
+                .resources(seed.resources())
+                .securityContext(new V1SecurityContext()
+                        .allowPrivilegeEscalation(false)
+                        .readOnlyRootFilesystem(true)
+                        .capabilities(new V1Capabilities().addDropItem("ALL")))
+                .addVolumeMountsItem(new V1VolumeMount().name(seed.dataVolume()).mountPath(seed.mount()));
+    }
+}

@@ -1,5 +1,0 @@
-/** How a changed spec reaches the members: the path of an upgrade, and the order in which members change. */
-@NullMarked
-package io.operatorlib.etcd.internal.rollout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,248 @@
+package io.operatorlib.etcd.internal.security;
+
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Meta;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Step;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
+import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Issues the certificates of a cluster whose spec names no Secrets with others, and renews them: one for each member, which is valid
+ * for its DNS name, and one for clients. A pod is created only after the Secret that it mounts.
+ */
+public final class CertificateIssuer {
+    /** Two thirds of it pass before a certificate is renewed, so the operator may be away for four months. */
+    private static final Duration VALIDITY = Duration.ofDays(365);
+
+    /** How often the operator looks for certificates to renew. */
+    private static final Duration CHECK = Duration.ofHours(12);
+
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final MemberInventory inventory;
+    private final List<IssuedSecret> issued;
+    private final List<String> renewed = new ArrayList<>();
+
+    public CertificateIssuer(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
+        this.seen = seen;
+        this.inventory = inventory;
+        this.issued = seen.owned(IssuedSecret.class).stream()
+                .filter(secret -> secret.password().isEmpty())
+                .toList();
+    }
+
+    /** What comes before a plan: the Secrets that it needs, and those that are due. */
+    public Plan<ClusterStatus> before(Plan<ClusterStatus> next) {
+        var tls = seen.spec().tls();
+        var members = members(next);
+        boolean needed = (tls != null && tls.secrets() == null) || !members.isEmpty();
+        var plan = withoutFormer(needed ? issued(members) : Plan.withoutStatus(), members);
+        if (!renewed.isEmpty()) {
+            plan = plan.event("CertificatesIssued", "issued certificates for " + String.join(", ", renewed));
+        }
+        return plan.steps().isEmpty() && !needed ? plan : plan.requeueAfter(CHECK);
+    }
+
+    /** Creates or renews the Secrets of the authority, of clients and of these members. */
+    private Plan<ClusterStatus> issued(Set<String> members) {
+        var found = find(SecretNames.authority(cluster()));
+        var authority = found.map(Authority::of)
+                .map(known -> known.advanced(
+                        cluster().name(), seen.now(), isTrusted(known) && isKnownToClients(known), isAdopted(known)))
+                .orElseGet(() -> Authority.create(cluster().name(), seen.now(), trustedBefore()));
+        var plan = stored(Plan.withoutStatus(), SecretNames.authority(cluster()), "", authority.files());
+        plan = withCertificate(plan, authority, SecretNames.client(cluster().name()), "", List.of());
+        for (String member : members) {
+            plan = withCertificate(plan, authority, member, member, names(member));
+        }
+        return plan;
+    }
+
+    private Plan<ClusterStatus> withoutFormer(Plan<ClusterStatus> before, Set<String> members) {
+        var plan = before;
+        for (var secret : issued) {
+            boolean former =
+                    !secret.member().isEmpty() && !members.contains(secret.member()) && isGone(secret.member());
+            plan = former ? plan.delete(secret.named()) : plan;
+        }
+        return plan;
+    }
+
+    private Meta cluster() {
+        return seen.meta();
+    }
+
+    private Optional<IssuedSecret> find(String name) {
+        return IssuedSecret.find(seen, name);
+    }
+
+    /** What members trust whose authority was deleted. */
+    private String trustedBefore() {
+        return certified().isEmpty()
+                ? ""
+                : issued.stream().map(IssuedSecret::authorities).findFirst().orElse("");
+    }
+
+    /** The pods that mount an issued certificate, also those that restore data beside the members. */
+    private List<PodView> certified() {
+        return seen.owned(PodView.class).stream()
+                .filter(pod -> tls(pod).filter(tls -> tls.secrets() == null).isPresent())
+                .toList();
+    }
+
+    /** Tells whether all pods have started with this authority. One that restores data may wait for its certificate. */
+    private boolean isTrusted(Authority authority) {
+        var trust = ClusterTls.identify(authority.trusted());
+        return certified().stream()
+                .allMatch(pod -> tls(pod).map(MemberTls::trust).equals(trust)
+                        && (pod.ready() || !inventory.pods().containsKey(pod.name())));
+    }
+
+    /**
+     * Tells whether clients had time to load the authorities. After a crash their Secret is written later than that of the authority,
+     * so it gets a new certificate together with a new authority, which records the time.
+     */
+    private boolean isKnownToClients(Authority authority) {
+        return !authority.canSign()
+                || find(SecretNames.client(cluster().name()))
+                        .filter(client -> client.authorities().equals(authority.trusted()))
+                        .flatMap(client -> client.certificate().start())
+                        .filter(start -> start.plus(Authority.ADOPTION).isBefore(seen.now()))
+                        .isPresent();
+    }
+
+    private static Optional<MemberTls> tls(PodView pod) {
+        return pod.template().flatMap(template -> Optional.ofNullable(template.tls()));
+    }
+
+    private boolean isAdopted(Authority authority) {
+        Instant latest = seen.now().minus(Authority.ADOPTION);
+        return !authority.trusted().equals(authority.signer().chain())
+                && issued.stream()
+                        .filter(secret -> !secret.name().equals(SecretNames.authority(cluster())))
+                        .allMatch(secret -> secret.certificate()
+                                        .isSignedBy(authority.signer().chain())
+                                && secret.certificate()
+                                        .start()
+                                        .filter(start -> start.isBefore(latest))
+                                        .isPresent());
+    }
+
+    /** The members that need a certificate: those that have one, and those whose pods are created now. */
+    private Set<String> members(Plan<ClusterStatus> next) {
+        var members = new TreeSet<String>();
+        certified().forEach(pod -> members.add(pod.name()));
+        for (Step step : next.steps()) {
+            if (step instanceof Step.Create create
+                    && create.object() instanceof V1Pod pod
+                    && pod.getMetadata() != null
+                    && mounts(pod, Objects.requireNonNull(pod.getMetadata().getName()))) {
+                members.add(pod.getMetadata().getName());
+            }
+        }
+        return members;
+    }
+
+    private static boolean mounts(V1Pod pod, String secret) {
+        return Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getVolumes).orElse(List.of()).stream()
+                .map(V1Volume::getSecret)
+                .anyMatch(source -> source != null && secret.equals(source.getSecretName()));
+    }
+
+    /** Tells whether a member has neither a pod nor a volume, and is not in the member list. */
+    private boolean isGone(String member) {
+        return !inventory.names().contains(member)
+                && seen.externalState(Membership.class) instanceof ExternalState.Known<Membership> known
+                && known.value().members().stream()
+                        .noneMatch(listed -> Addresses.memberName(cluster(), listed.peerUrl())
+                                .equals(member));
+    }
+
+    /** The names at which clients and other members reach a member, also by port forwarding. */
+    private List<String> names(String member) {
+        String service = Addresses.clientService(cluster());
+        String namespaced = service + "." + cluster().namespace();
+        return List.of(
+                Addresses.host(cluster(), member),
+                member,
+                service,
+                namespaced,
+                namespaced + ".svc",
+                namespaced + ".svc.cluster.local",
+                "localhost",
+                "127.0.0.1",
+                "::1");
+    }
+
+    /** Stores a certificate, if there is none, or if it is due or from another authority. */
+    private Plan<ClusterStatus> withCertificate(
+            Plan<ClusterStatus> plan, Authority authority, String name, String member, List<String> names) {
+        var files = new TreeMap<String, String>();
+        files.put(Files.COMMON.authorities(), authority.trusted());
+        var present = find(name).map(IssuedSecret::certificate);
+        boolean good = present.filter(certificate -> !certificate.isDue(seen.now())
+                        && certificate.isSignedBy(authority.signer().chain()))
+                .isPresent();
+        boolean announces = member.isEmpty()
+                && find(name)
+                        .filter(client ->
+                                !client.authorities().contains(authority.next().chain()))
+                        .isPresent();
+        if ((!good || announces) && authority.canSign()) {
+            var certificate = authority.signer().issue(name, names, seen.now(), VALIDITY);
+            files.put(Files.COMMON.certificate(), certificate.chain());
+            files.put(Files.COMMON.key(), certificate.key());
+            renewed.add(name);
+        }
+        return good || authority.canSign() || present.isPresent() ? stored(plan, name, member, files) : plan;
+    }
+
+    /** Creates a Secret, or changes the files that differ. */
+    private Plan<ClusterStatus> stored(
+            Plan<ClusterStatus> plan, String name, String member, Map<String, String> files) {
+        var present = find(name);
+        if (present.isEmpty()) {
+            var data = new TreeMap<String, byte[]>();
+            files.forEach((file, text) -> data.put(file, text.getBytes(StandardCharsets.UTF_8)));
+            return plan.create(new V1Secret()
+                    .metadata(seen.ownedMeta(name)
+                            .labels(member.isEmpty() ? Labels.of(cluster()) : Labels.of(cluster(), member)))
+                    .type("kubernetes.io/tls")
+                    .data(data));
+        }
+        var changes = new TreeMap<String, String>();
+        files.forEach((file, text) -> {
+            if (!text.equals(present.get().file(file))) {
+                changes.put(file, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+            }
+        });
+        return changes.isEmpty() ? plan : plan.patch(present.get().named(), Map.of("data", changes));
+    }
+}

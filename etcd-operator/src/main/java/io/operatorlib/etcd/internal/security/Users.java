@@ -1,0 +1,78 @@
+package io.operatorlib.etcd.internal.security;
+
+import io.operatorlib.ExternalState;
+import io.operatorlib.ExternalStateSource;
+import io.operatorlib.Observed;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.EtcdAuth;
+import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The users of a cluster as they were observed in etcd.
+ *
+ * @param declared the part of the spec for which they were read; null if etcd was not asked
+ */
+public record Users(@Nullable AuthSpec declared, EtcdAuth.State state) {
+    private static final Users NOT_READ = new Users(null, new EtcdAuth.State(false, Map.of(), Map.of()));
+
+    /** Finds changes that were made by hand. Each read of a user or a role is an entry in etcd's log. */
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration NOTHING_TO_READ = Duration.ofHours(1);
+
+    /** Observes the users, if the spec declares any. */
+    public record Observer(Etcd etcd) implements ExternalStateSource<ClusterSpec, ClusterStatus, Users> {
+        @Override
+        public Users poll(Observed<ClusterSpec, ClusterStatus> seen) {
+            var auth = seen.spec().authentication();
+            return auth == null || ClusterTls.isPending(seen)
+                    ? NOT_READ
+                    : new Users(auth, UserChanges.read(client(etcd, seen), auth));
+        }
+
+        /** The time until the next observation. */
+        public static Duration interval(Observed<ClusterSpec, ClusterStatus> seen) {
+            if (seen.spec().authentication() == null) {
+                return NOTHING_TO_READ;
+            }
+            return of(seen).known().isPresent() ? AT_REST : RETRY;
+        }
+    }
+
+    /** The users, if they were read for the present spec. */
+    public static ExternalState<Users> of(Observed<ClusterSpec, ?> seen) {
+        var users = seen.externalState(Users.class);
+        boolean outdated = users.known()
+                .filter(known -> !Objects.equals(known.declared, seen.spec().authentication()))
+                .isPresent();
+        return outdated ? ExternalState.pending("not read since the edit") : users;
+    }
+
+    /** Asks a voting member that has just answered for this cluster, because the address of a pod may be that of another by now. */
+    static EtcdAuth client(Etcd etcd, Observed<ClusterSpec, ClusterStatus> seen) {
+        var record = BootstrapRecord.find(seen)
+                .map(BootstrapRecord::read)
+                .orElseThrow(() -> new EtcdException(EtcdException.Reason.NO_QUORUM, "the cluster has not started"));
+        var inventory = MemberInventory.of(seen);
+        var endpoints = inventory.endpoints();
+        var client = inventory.client(etcd);
+        return client.auth(client.observe(record.clusterId(), endpoints).voters().stream()
+                .filter(Membership.Member::serving)
+                .flatMap(voter ->
+                        endpoints.stream().filter(endpoint -> endpoint.peerUrl().equals(voter.peerUrl())))
+                .findFirst()
+                .orElseThrow(() -> new EtcdException(EtcdException.Reason.NO_ANSWER, "no voting member serves")));
+    }
+}

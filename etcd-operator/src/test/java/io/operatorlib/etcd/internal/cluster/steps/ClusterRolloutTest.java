@@ -1,0 +1,111 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.ExternalState;
+import io.operatorlib.etcd.ClusterVersion;
+import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The steps that an edit of a running cluster causes. The simulation checks whole rollouts. */
+final class ClusterRolloutTest {
+    private static final String OLD = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String NEW = "{'size':3,'version':'3.7.3','storage':{'persistent':{'size':'1Gi'}}}";
+
+    private static ClusterFixture running() {
+        return new ClusterFixture(OLD).formed().known();
+    }
+
+    /** A cluster as the first releases of the operator have stored it. */
+    private static ClusterFixture ofFirstFormat() {
+        var cluster = running();
+        V1ConfigMap map = cluster.maps.get(0);
+        var data = new TreeMap<>(Objects.requireNonNull(map.getData()));
+        data.remove("format");
+        map.data(data).getMetadata().getAnnotations().remove(BootstrapRecord.CLUSTER_VERSION);
+        return cluster;
+    }
+
+    private static void record(ClusterFixture cluster, String annotation, String value) {
+        cluster.maps.get(0).getMetadata().putAnnotationsItem(annotation, value);
+    }
+
+    @Test
+    void theOtherMembersAreProtectedBeforeTheFirstOneRestarts() {
+        var cluster = running().edited(NEW);
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("False RollingOut");
+        assertThat(Objects.requireNonNull(
+                                Objects.requireNonNull(cluster.plan().status()).rollout())
+                        .path())
+                .containsExactly("3.7.3");
+    }
+
+    @Test
+    void theStatusShowsTheProgressAlsoWhileEtcdDoesNotAnswer() {
+        var cluster = running().edited(NEW);
+        cluster.fact = ExternalState.unknown(EtcdException.NO_LEADER);
+        assertThat(Objects.requireNonNull(
+                                Objects.requireNonNull(cluster.plan().status()).rollout())
+                        .progress())
+                .isEqualTo("3.7.3: 0/3");
+    }
+
+    @Test
+    void aLaterReleaseOfTheOperatorRestartsNoMember() {
+        var cluster = ofFirstFormat();
+        assertThat(cluster.steps())
+                .singleElement()
+                .asString()
+                .contains("cluster-version=3.6")
+                .doesNotContain("refused");
+        record(cluster, BootstrapRecord.CLUSTER_VERSION, "3.6");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+    }
+
+    @Test
+    void editsThatAnEarlierReleaseHasRefusedAreCarriedOutOnlyWhenTheyAreConfirmed() {
+        var cluster = ofFirstFormat().edited(NEW);
+        assertThat(cluster.steps()).singleElement().asString().contains("cluster-version=3.6", "refused-generation=1");
+        record(cluster, BootstrapRecord.CLUSTER_VERSION, "3.6");
+        record(cluster, BootstrapRecord.REFUSED, "1");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
+        cluster.generation = 2;
+        assertThat(cluster.reason("Ready")).isEqualTo("False RollingOut");
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
+    }
+
+    /** An earlier release recorded 3.0, which etcd shows until it has heard the versions of all members. */
+    @Test
+    void noMemberIsChangedBeforeEtcdHasDecidedTheClusterVersion() {
+        var cluster = running().edited(NEW);
+        record(cluster, BootstrapRecord.CLUSTER_VERSION, "3.0");
+        cluster.version = ExternalState.unknown("there is no cluster version yet: 3.0.0");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("False RollingOut");
+    }
+
+    @Test
+    void noMemberStartsANewVersionWhileADowngradeIsUnfinished() {
+        var cluster = running().edited(NEW);
+        cluster.version = ExternalState.known(new ClusterVersion(6, true));
+        assertThat(cluster.steps()).containsExactly("CancelDowngrade");
+    }
+
+    @Test
+    void oneMinorVersionBackBeginsWithEtcdsOwnPreparation() {
+        var cluster = running().edited(OLD.replace("3.6.16", "3.5.35"));
+        assertThat(cluster.steps()).containsExactly("EnableDowngrade[3.5]");
+        cluster.version = ExternalState.known(new ClusterVersion(6, true));
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("False Downgrading");
+    }
+}

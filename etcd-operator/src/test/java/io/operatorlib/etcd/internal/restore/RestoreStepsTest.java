@@ -1,0 +1,114 @@
+package io.operatorlib.etcd.internal.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Step;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.Survivors;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The restore of a running cluster of three members with volumes. The simulation plays it to the end. */
+final class RestoreStepsTest {
+    private static final String SPEC = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+
+    private final ClusterFixture cluster = new ClusterFixture(SPEC).formed().known();
+
+    private void request(String spec) {
+        cluster.restored(spec);
+    }
+
+    private List<Step> steps() {
+        return ClusterReconciler.plan(cluster.seen(), Optional.of("operator:2")).steps().stream()
+                .filter(step -> !(step instanceof Step.Apply))
+                .toList();
+    }
+
+    /** Carries out the first patch of the bootstrap record. */
+    @SuppressWarnings("unchecked")
+    private void patched(Step step) {
+        var metadata = (Map<String, Map<String, String>>)
+                Objects.requireNonNull(((Step.Patch) step).patch().get("metadata"));
+        cluster.maps.get(0).getMetadata().getAnnotations().putAll(metadata.get("annotations"));
+    }
+
+    @Test
+    void theRestoreIsRecordedBeforeItsPodIsCreatedBesideTheOldMembers() {
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        var first = steps();
+        assertThat(first).singleElement().isInstanceOf(Step.Patch.class);
+        patched(first.get(0));
+        var created = steps();
+        assertThat(created).hasSize(2).allMatch(Step.Create.class::isInstance);
+        var pod = (V1Pod) ((Step.Create) created.get(1)).object();
+        assertThat(pod.getMetadata().getLabels()).as("no Service selects it").doesNotContainKey(Labels.CLUSTER);
+        assertThat(pod.getSpec().getInitContainers()).hasSize(3);
+        cluster.pods.put(pod.getMetadata().getName(), ClusterFixture.observed(pod));
+        assertThat(steps())
+                .as("the pod is no member")
+                .allMatch(Step.Create.class::isInstance)
+                .hasSize(1);
+        cluster.requests.clear();
+        assertThat(steps().get(0).toString()).as("the restore is cancelled").contains(Restoration.ANNOTATION + "=null");
+    }
+
+    @Test
+    void aRestoreThatHasEndedIsNotRepeated() {
+        request("{'cluster':'db','member':'db-a'}");
+        cluster.maps
+                .get(0)
+                .getMetadata()
+                .putAnnotationsItem("etcd.database.coreos.com/finished-restores", "restore-uid");
+        assertThat(steps()).isEmpty();
+    }
+
+    @Test
+    void aPausedClusterIsNotRestored() {
+        request("{'cluster':'db','member':'db-a'}");
+        cluster.edited(SPEC.replace("'size':3", "'size':3,'paused':true"));
+        assertThat(steps()).isEmpty();
+    }
+
+    @Test
+    void aLostQuorumIsReportedWithTheMemberThatKnowsMostAndTheDeclarationThatRecovers() {
+        cluster.claims.remove("db-a");
+        cluster.claims.remove("db-b");
+        cluster.pods.remove("db-a");
+        cluster.pods.remove("db-b");
+        cluster.fact = ExternalState.unknown(EtcdException.NO_LEADER);
+        cluster.survivors = new Survivors(List.of(new Etcd.Survivor(cluster.url("db-c"), 4, 120, 99)));
+        var ready = ClusterReconciler.plan(cluster.seen()).conditions().stream()
+                .filter(condition -> condition.type().equals("Ready"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(ready.reason()).isEqualTo("QuorumLost");
+        assertThat(ready.message())
+                .contains("kubectl get etcdbackups", "db-c (index 120, revision 99)")
+                .endsWith("{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {generateName: db-,"
+                        + " namespace: ns}, spec: {cluster: db, member: db-c}}");
+        assertThat(BootstrapRecord.find(cluster.seen())).isPresent();
+    }
+
+    @Test
+    void aMemberIsAskedForItsDataWithTheUserOfTheCluster() {
+        cluster.edited(SPEC.replace("'size':3", "'size':3,'userSecret':'etcd-root'"));
+        request("{'cluster':'db','member':'db-a'}");
+        patched(steps().get(0));
+        var pod = (V1Pod) ((Step.Create) steps().get(1)).object();
+        assertThat(pod.getSpec().getInitContainers().get(0).getEnv())
+                .filteredOn(variable -> variable.getValueFrom() != null)
+                .map(variable -> variable.getName() + " "
+                        + variable.getValueFrom().getSecretKeyRef().getName())
+                .containsExactly("ETCDCTL_USER etcd-root", "ETCDCTL_PASSWORD etcd-root");
+    }
+}

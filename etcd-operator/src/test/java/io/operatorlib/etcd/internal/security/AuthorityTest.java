@@ -1,0 +1,52 @@
+package io.operatorlib.etcd.internal.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+final class AuthorityTest {
+    private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+    private static final Instant DUE = NOW.plus(Duration.ofDays(2500));
+    private static final Instant LATER = DUE.plus(Duration.ofDays(2));
+
+    @Test
+    void anAuthorityIsReplacedInThreePassesAndEachWaitsForMembersAndClients() {
+        var first = Authority.create("db", NOW, "");
+        assertThat(first.advanced("db", NOW, true, false)).isEqualTo(first);
+
+        var widened = first.advanced("db", DUE, true, false);
+        assertThat(widened.signer()).isEqualTo(first.signer());
+        assertThat(widened.trusted())
+                .startsWith(first.trusted())
+                .endsWith(widened.next().chain());
+        assertThat(widened.advanced("db", LATER, false, false))
+                .as("a member does not trust it")
+                .isEqualTo(widened);
+        assertThat(widened.advanced("db", DUE, true, false))
+                .as("clients had no time")
+                .isEqualTo(widened);
+
+        var signing = widened.advanced("db", LATER, true, false);
+        assertThat(signing.signer()).isEqualTo(widened.next());
+        assertThat(signing.trusted()).isEqualTo(widened.trusted());
+        assertThat(signing.advanced("db", LATER, true, false))
+                .as("old certificates are in use")
+                .isEqualTo(signing);
+
+        var alone = signing.advanced("db", LATER, true, true);
+        assertThat(alone.trusted()).isEqualTo(signing.signer().chain());
+        assertThat(alone.advanced("db", LATER, true, false)).isEqualTo(alone);
+    }
+
+    @Test
+    void aLostAuthorityIsReplacedAsSoonAsAllMembersTrustTheNewOne() {
+        var lost = Authority.create("db", NOW, "").trusted();
+        var next = Authority.create("db", NOW, lost);
+        assertThat(next.canSign()).isFalse();
+        assertThat(next.trusted()).startsWith(lost);
+        assertThat(next.advanced("db", NOW, false, false).canSign()).isFalse();
+        assertThat(next.advanced("db", NOW, true, false).canSign()).isTrue();
+    }
+}

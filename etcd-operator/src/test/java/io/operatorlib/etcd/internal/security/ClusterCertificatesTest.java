@@ -1,0 +1,95 @@
+package io.operatorlib.etcd.internal.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Step;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
+import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Clusters whose certificates the operator issues. */
+final class ClusterCertificatesTest {
+    private static final String TLS = "{'size':3,'version':'3.6.16','tls':{},'storage':{'persistent':{'size':'1Gi'}}}";
+
+    /** A cluster of three members that have their certificates. */
+    private static ClusterFixture running() {
+        var secrets = created(new ClusterFixture(TLS).plan().steps());
+        var authority = secrets.stream()
+                .filter(secret -> secret.name().equals("db-ca"))
+                .findFirst()
+                .orElseThrow();
+        var cluster = new ClusterFixture(TLS, ClusterTls.identify(authority.authorities()));
+        cluster.secrets.addAll(secrets);
+        cluster.formed().known();
+        cluster.secrets.addAll(created(cluster.plan().steps()));
+        assertThat(cluster.secrets).hasSize(5);
+        assertThat(cluster.steps()).isEmpty();
+        return cluster;
+    }
+
+    private static List<IssuedSecret> created(List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Secret)
+                .map(step -> IssuedSecret.of((V1Secret) ((Step.Create) step).object()))
+                .toList();
+    }
+
+    private static List<Step> steps(ClusterFixture cluster) {
+        return ClusterReconciler.plan(cluster.seen(), Optional.of("operator:2")).steps();
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // a patch of metadata
+    void aMemberThatRestoresDataKeepsItsCertificate() {
+        var cluster = running();
+        cluster.restored("{'cluster':'db','member':'db-a'}");
+        var begun = (Step.Patch) steps(cluster).stream()
+                .filter(Step.Patch.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        var metadata = (Map<String, Map<String, String>>)
+                Objects.requireNonNull(begun.patch().get("metadata"));
+        cluster.maps.get(0).getMetadata().getAnnotations().putAll(metadata.get("annotations"));
+        var creation = steps(cluster);
+        cluster.secrets.addAll(created(creation));
+        assertThat(cluster.secrets).hasSize(6);
+        creation.stream()
+                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
+                .map(step -> (V1Pod) ((Step.Create) step).object())
+                .forEach(pod -> cluster.pods.put(pod.getMetadata().getName(), ClusterFixture.observed(pod)));
+        assertThat(cluster.pods).hasSize(4);
+        assertThat(steps(cluster)).noneMatch(Step.Delete.class::isInstance);
+    }
+
+    /** Without its key, no certificate can be issued that the members trust. */
+    @Test
+    void noMemberIsAddedWhileTheAuthorityIsReplacedThatWasDeleted() {
+        var cluster = running();
+        cluster.secrets.removeIf(secret -> secret.name().equals("db-ca"));
+        cluster.secrets.addAll(created(steps(cluster)));
+        cluster.edited(TLS.replace("'size':3", "'size':5"));
+        assertThat(cluster.steps()).noneMatch(step -> step.startsWith("create"));
+        assertThat(cluster.message("Progressing")).contains("protecting the other members");
+    }
+
+    /** They could not join: the others do not trust the new authority, and nothing makes them read it but a restart. */
+    @Test
+    void membersWithoutVolumesAreNotReplacedWhenTheirAuthorityWasDeleted() {
+        String spec = TLS.replace(",'storage':{'persistent':{'size':'1Gi'}}", "");
+        var secrets = created(new ClusterFixture(spec).plan().steps());
+        var cluster = new ClusterFixture(spec, Optional.of("former")).formed().known();
+        cluster.secrets.addAll(secrets);
+        cluster.secrets.removeIf(secret -> secret.name().equals("db-ca"));
+        cluster.secrets.addAll(created(steps(cluster)));
+        assertThat(cluster.steps()).noneMatch(step -> step.startsWith("create") || step.startsWith("Remove"));
+        assertThat(cluster.message("SpecAccepted")).contains("db-ca");
+    }
+}

@@ -243,7 +243,8 @@ final class EtcdArchitectureTest {
                         "java.nio.charset",
                         "java.security",
                         "org.jspecify..",
-                        "com.google.gson..",
+"org.immutables.value", // annotations only
+"com.google.gson..",
                         "io.kubernetes.client.common",
                         "io.kubernetes.client.custom",
                         "io.kubernetes.client.openapi.models",

@@ -70,7 +70,7 @@ public final class ClusterReconciler {
                 && next.reason() != Reason.OLD_OPERATOR
                 && next.reason() != Reason.OLD_MEMBERS;
         var report = new StatusReport(
-                seen, inventory, changes ? next.with(withSecrets(seen, inventory, next.plan())) : next);
+                seen, inventory, changes ? next.withPlan(withSecrets(seen, inventory, next.plan())) : next);
         if (next.reason() == Reason.OLD_OPERATOR) {
             return CoreOsOperator.beside(seen)
                     .flatMap(CoreOsOperator::until)
@@ -110,7 +110,7 @@ public final class ClusterReconciler {
         if (seen.spec().isPaused()) {
             var paused = NextSteps.waiting(
                     Plan.withoutStatus(), Reason.PAUSED, "spec.paused is true: the operator changes nothing");
-            return map.map(stored -> paused.with(BootstrapRecord.read(stored))).orElse(paused);
+            return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored))).orElse(paused);
         }
         var extensions = new Extensions(new SnapshotData(operatorImage), UpgradeSnapshot::new);
         var bootstrap = new Bootstrap(seen, inventory, extensions);

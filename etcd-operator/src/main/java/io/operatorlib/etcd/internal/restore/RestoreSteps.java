@@ -189,7 +189,7 @@ public final class RestoreSteps {
         // whichever failed last comes last, so that neither prevents the other
         boolean othersFail = seen.lastOutcome() instanceof Outcome.Failed failed
                 && !failed.step().contains(RestoredMember.NAME);
-        return othersFail ? first(plan) : next.with(NextSteps.joined(next.plan(), plan));
+        return othersFail ? first(plan) : next.withPlan(NextSteps.joined(next.plan(), plan));
     }
 
     /** The new member is the only one in the record: the old ones end, and the others join it. */
@@ -226,7 +226,7 @@ public final class RestoreSteps {
     }
 
     private NextSteps waiting(Plan<ClusterStatus> plan, String message) {
-        return NextSteps.waiting(plan, Reason.RESTORING, message).with(BootstrapRecord.read(map));
+        return NextSteps.waiting(plan, Reason.RESTORING, message).withRecord(BootstrapRecord.read(map));
     }
 
     private static Map<String, ?> adopted(Map<String, String> labels) {
@@ -270,7 +270,7 @@ public final class RestoreSteps {
 
     /** These steps, and then those that the cluster needs anyway. */
     private NextSteps first(Plan<ClusterStatus> plan) {
-        return next.with(NextSteps.joined(plan, next.plan()));
+        return next.withPlan(NextSteps.joined(plan, next.plan()));
     }
 
     private static boolean isRestoring(V1PersistentVolumeClaim claim) {

@@ -97,7 +97,7 @@ public final class UserSteps {
                     String.join("; ", passwords.problems()) + ". Authentication stays "
                             + (state.enabled() ? "on" : "off"));
         }
-        return next.with(next.plan()
+        return next.withPlan(next.plan()
                 .condition(
                         state.enabled()
                                 ? Condition.of(
@@ -121,17 +121,17 @@ public final class UserSteps {
                         false,
                         Reason.CHANGING.code(),
                         now ? what : "waiting for the members (see Ready) before " + what));
-        return next.with(now ? steps.apply(plan) : plan).unfinished(what);
+        return next.withPlan(now ? steps.apply(plan) : plan).unfinished(what);
     }
 
     private NextSteps unknown(String why) {
         String text = "the users have not been read: " + why;
-        return next.with(next.plan().condition(Condition.unknown(CONDITION, "NotRead", text)))
+        return next.withPlan(next.plan().condition(Condition.unknown(CONDITION, "NotRead", text)))
                 .unfinished(text);
     }
 
     private NextSteps refused(Reason reason, String why) {
-        return next.with(next.plan()
+        return next.withPlan(next.plan()
                 .condition(Condition.of(CONDITION, false, reason.code(), why))
                 .warningEvent(reason.code(), why));
     }

@@ -81,7 +81,7 @@ public final class Bootstrap {
                         seeds(plan, record),
                         Reason.BOOTSTRAPPING,
                         "bootstrapping with the seed members " + String.join(", ", record.seeds()))
-                .with(record);
+                .withRecord(record);
     }
 
     /** The record exists, and is not armed: the seed members' pods still have their scheduling gates. */
@@ -96,7 +96,7 @@ public final class Bootstrap {
         if (!complete && !opened) {
             return NextSteps.waiting(
                             seeds(plan, record), Reason.BOOTSTRAPPING, "the pods of the seed members are being created")
-                    .with(record);
+                    .withRecord(record);
         }
         var uids = new TreeMap<String, String>();
         inventory.pods().values().stream()
@@ -107,7 +107,7 @@ public final class Bootstrap {
             plan = openGate(plan, seed);
         }
         return NextSteps.waiting(plan, Reason.BOOTSTRAPPING, "the seed members are being started")
-                .with(record);
+                .withRecord(record);
     }
 
     /** The record is armed, and etcd has never answered a quorum read. */
@@ -133,7 +133,7 @@ public final class Bootstrap {
                             plan.patch(map, BootstrapRecord.removeAnnotation(BootstrapRecord.WIPING)),
                             Reason.BOOTSTRAPPING,
                             "the bootstrap continues, because seed members have started")
-                    .with(record);
+                    .withRecord(record);
         }
         for (var pod : inventory.pods().values()) {
             plan = pod.terminating() ? plan : plan.deleteUnchanged(pod.named());
@@ -231,7 +231,7 @@ public final class Bootstrap {
                                                 + " annotations"),
                         Reason.CHANGING,
                         "the ConfigMap " + name + " was deleted, and is being recreated from the members' annotations")
-                .with(record);
+                .withRecord(record);
     }
 
     /** Tells whether a seed member has a pod that can still run. */

@@ -31,7 +31,7 @@ public final class Hibernation {
     }
 
     public NextSteps nextSteps() {
-        return (SpecCheck.size(seen.spec()) == 0 ? hibernate() : resume()).with(record);
+        return (SpecCheck.size(seen.spec()) == 0 ? hibernate() : resume()).withRecord(record);
     }
 
     private NextSteps hibernate() {

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import javax.annotation.processing.Generated;
+import org.immutables.value.Value;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
@@ -10,93 +12,78 @@ import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The outcome of one decision: the steps to take now, and the reason why there are no more. The status is added by
- * the reconciler.
- *
- * @param reason why the cluster is not in its desired state, or {@link Reason#ALL_SERVING}
- * @param blocked whether the cluster stays in this state until a user acts
- * @param record the cluster's bootstrap record; empty before there is one
- * @param members the state of each member; empty while etcd does not answer
- * @param target what the members should become; empty before there are members
- * @param rollout how they do; empty before there are members
+ * The outcome of one decision: the steps to take now, and the reason why there are no more. The reconciler adds the status.
+ * Immutables generates the implementation and the copy methods of {@code WithNextSteps}.
  */
-public record NextSteps(
-        Plan<ClusterStatus> plan,
-        Reason reason,
-        String message,
-        boolean blocked,
-        Optional<BootstrapRecord> record,
-        List<Member> members,
-        Optional<RolloutTarget> target,
-        Optional<Rollout> rollout) {
+@Value.Immutable
+@Value.Style(visibility = Value.Style.ImplementationVisibility.PACKAGE, jdkOnly = true, allowedClasspathAnnotations = {Generated.class, SuppressWarnings.class})
+public interface NextSteps extends WithNextSteps {
+    Plan<ClusterStatus> plan();
 
-    /** In these states, nothing that the members need is missing. */
-    private static final Set<Reason> AT_REST =
-            EnumSet.of(Reason.ALL_SERVING, Reason.POD_LEAVING, Reason.PAUSED, Reason.HIBERNATED, Reason.ASKING);
+    /** Why the cluster is not in its desired state, or {@link Reason#ALL_SERVING}. */
+    Reason reason();
+
+    String message();
+
+    /** Whether the cluster stays in this state until a user acts. */
+    boolean blocked();
+
+    /** The cluster's bootstrap record; empty before there is one. */
+    Optional<BootstrapRecord> record();
+
+    /** The state of each member; empty while etcd does not answer. */
+    List<Member> members();
+
+    /** What the members should become; empty before there are members. */
+    Optional<RolloutTarget> target();
+
+    /** How the members reach the target; empty before there are members. */
+    Optional<Rollout> rollout();
 
     /** The cluster changes, or will change by itself. */
-    public static NextSteps waiting(Plan<ClusterStatus> plan, Reason reason, String message) {
-        return new NextSteps(
-                plan, reason, message, false, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+    static NextSteps waiting(Plan<ClusterStatus> plan, Reason reason, String message) {
+        return ImmutableNextSteps.builder().plan(plan).reason(reason).message(message).blocked(false).build();
     }
 
     /** The cluster stays in this state until a user acts. */
-    public static NextSteps blocked(Plan<ClusterStatus> plan, Reason reason, String message) {
-        return new NextSteps(
-                plan, reason, message, true, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+    static NextSteps blocked(Plan<ClusterStatus> plan, Reason reason, String message) {
+        return waiting(plan, reason, message).withBlocked(true);
     }
 
     /**
      * The same steps. If the API server refused one of the last plan, that is the reason why the cluster is not in its desired
      * state.
      */
-    public NextSteps after(Observed<?, ?> seen) {
+    default NextSteps after(Observed<?, ?> seen) {
         boolean refused = seen.lastOutcome() instanceof Outcome.Failed failed && failed.refused();
-        if (!refused || blocked || AT_REST.contains(reason)) {
+        if (!refused || blocked() || isAtRest()) {
             return this;
         }
         var failed = (Outcome.Failed) seen.lastOutcome();
         String text = MemberNames.masked(seen.meta().name(), failed.step() + ": " + failed.message());
-        return new NextSteps(
-                plan, Reason.OBJECT_REFUSED, "the API server refuses " + text, false, record, members, target, rollout);
+        return withReason(Reason.OBJECT_REFUSED).withMessage("the API server refuses " + text);
+    }
+
+    /** In these states, nothing that the members need is missing. */
+    private boolean isAtRest() {
+        return switch (reason()) {
+            case ALL_SERVING, POD_LEAVING, PAUSED, HIBERNATED, ASKING -> true;
+            default -> false;
+        };
     }
 
     /** The same steps of a cluster that is not ready, even if all members serve. */
-    public NextSteps unfinished(String why) {
-        return reason == Reason.ALL_SERVING
-                ? new NextSteps(plan, Reason.CHANGING, why, false, record, members, target, rollout)
-                : this;
-    }
-
-    public NextSteps with(Plan<ClusterStatus> other) {
-        return new NextSteps(other, reason, message, blocked, record, members, target, rollout);
-    }
-
-    public NextSteps with(BootstrapRecord of) {
-        return new NextSteps(plan, reason, message, blocked, Optional.of(of), members, target, rollout);
-    }
-
-    public NextSteps with(List<Member> states) {
-        return new NextSteps(plan, reason, message, blocked, record, states, target, rollout);
-    }
-
-    public NextSteps with(RolloutTarget what) {
-        return new NextSteps(plan, reason, message, blocked, record, members, Optional.of(what), rollout);
-    }
-
-    public NextSteps with(Rollout how) {
-        return new NextSteps(plan, reason, message, blocked, record, members, target, Optional.of(how));
+    default NextSteps unfinished(String why) {
+        return reason() == Reason.ALL_SERVING ? withReason(Reason.CHANGING).withMessage(why).withBlocked(false) : this;
     }
 
     /** One plan after the other. */
-    public static Plan<ClusterStatus> joined(Plan<ClusterStatus> one, Plan<ClusterStatus> other) {
+    static Plan<ClusterStatus> joined(Plan<ClusterStatus> one, Plan<ClusterStatus> other) {
         return new Plan<>(
                 other.status(),
                 joined(one.steps(), other.steps()),

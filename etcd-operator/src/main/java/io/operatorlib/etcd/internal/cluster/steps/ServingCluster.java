@@ -65,9 +65,9 @@ public final class ServingCluster {
         if (record.hibernating() && SpecCheck.size(seen.spec()) == 0) {
             return new Hibernation(seen, inventory, record, initialData)
                     .nextSteps()
-                    .with(members);
+                    .withMembers(members);
         }
-        return decided().with(record).with(members).with(target).with(rollout);
+        return decided().withRecord(record).withMembers(members).withTarget(target).withRollout(rollout);
     }
 
     private NextSteps decided() {

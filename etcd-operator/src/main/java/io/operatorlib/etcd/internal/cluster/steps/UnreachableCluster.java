@@ -74,12 +74,12 @@ public final class UnreachableCluster {
                                     + ": it can neither see nor replace"
                                     + " members. Set spec.userSecret to the name of a Secret with the keys username and"
                                     + " password, of a user with the role root")
-                    .with(record);
+                    .withRecord(record);
         }
         return diagnose(plan, members, membership.reason())
-                .with(record)
-                .with(target)
-                .with(rollout);
+                .withRecord(record)
+                .withTarget(target)
+                .withRollout(rollout);
     }
 
     /** Gives pods that cannot run the settings of the spec, if these are others: a mistake in the spec has been corrected. */

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desired state of an etcd cluster. Once it has started, only {@code size} and {@code paused} can be changed. The custom
- * resource has more fields: a record that programs create cannot get new ones.
+ * The spec of an {@code EtcdCluster} with some of its fields. It lacks TLS, authentication, restores and more, because a
+ * public record cannot gain components.
  *
  * @param size the number of voting members; 0 hibernates a cluster with persistent storage. It is null only in objects
  *     that were written in an older version, and then says nothing: in particular, not that members must be removed
@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param options of etcd itself
  * @param legacy settings from a manifest for the CoreOS operator that have no field here
  * @param paused whether the operator must not change the cluster
+ * @deprecated The operator uses an internal record with all fields. No public type replaces it. Write the resource as YAML, or declare a
+ *     record with the fields that you need and a {@link io.operatorlib.Kind} for it. The fields are in
+ *     {@code kubectl explain etcdcluster.spec}.
  */
+@Deprecated(since = "0.1.0")
 public record EtcdClusterSpec(
         @Nullable Integer size,
         String version,
@@ -32,8 +36,8 @@ public record EtcdClusterSpec(
         @Nullable Map<String, Object> legacy,
         @Nullable Boolean paused) {
 
-    /** More voters slow down every write and add little fault tolerance: the advice of etcd's documentation. */
-    public static final int LARGEST_SIZE = 7;
+    /** The same as {@link EtcdCluster#LARGEST_SIZE}, which replaces it. */
+    public static final int LARGEST_SIZE = EtcdCluster.LARGEST_SIZE;
 
     public boolean isPaused() {
         return Boolean.TRUE.equals(paused);

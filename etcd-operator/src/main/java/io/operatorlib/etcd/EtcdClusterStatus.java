@@ -4,7 +4,14 @@ import io.operatorlib.crd.Description;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The observed state of an etcd cluster, for users. The operator never bases a decision on it. */
+/**
+ * The status of an {@code EtcdCluster} without {@code rollout} and {@code certificateExpiry}.
+ *
+ * @deprecated The operator uses an internal record with all fields. No public type replaces it. Read the resource as YAML, or declare a
+ *     record with the fields that you need and a {@link io.operatorlib.Kind} for it. The fields are in
+ *     {@code kubectl explain etcdcluster.status}.
+ */
+@Deprecated(since = "0.1.0")
 @Description(
         "The observed state of the cluster. While etcd does not answer, the fields that only etcd knows are missing.")
 public record EtcdClusterStatus(

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd;
 
+import java.util.Objects;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -20,16 +22,19 @@ import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import java.util.List;
 
 /**
- * The reconciler of {@code EtcdCluster}: decides what to do for one cluster, from what was observed. It knows the fields of
- * {@link EtcdClusterSpec}; the operator itself knows all fields of the custom resource.
+ * An adapter from {@link EtcdClusterSpec} to the operator's internal reconciler. The operator does not run it. It supplies no
+ * Secrets, no cluster version and no restore requests, so it supports no TLS, authentication, version changes or restores.
+ *
+ * @deprecated Use {@link EtcdOperator#create}, or {@link EtcdOperator#ofClusters} for clusters without backups and restores.
  */
+@Deprecated(since = "0.1.0")
 public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClusterStatus> {
     @Override
     public Plan<EtcdClusterStatus> reconcile(Observed<EtcdClusterSpec, EtcdClusterStatus> seen) {
         var cluster = new Resource<>(
                 seen.meta(),
-                ClusterSpec.of(seen.spec()),
-                seen.status().map(ClusterStatus::of).orElse(null));
+                internal(seen.spec()),
+                seen.status().map(EtcdReconciler::internal).orElse(null));
         var plan = ClusterReconciler.plan(Observed.of(ClusterSpec.KIND, cluster)
                 .owned(PodView.class, seen.owned(PodView.class))
                 .owned(V1ConfigMap.class, seen.owned(V1ConfigMap.class))
@@ -48,11 +53,47 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 .build());
         var status = plan.status();
         return new Plan<>(
-                status == null ? null : status.common(),
+                status == null ? null : published(status),
                 plan.steps(),
                 plan.conditions(),
                 plan.events(),
                 plan.finalizers(),
                 plan.requeueAfter());
+    }
+
+    private static ClusterSpec internal(EtcdClusterSpec spec) {
+        return new ClusterSpec(
+                spec.size(),
+                spec.version(),
+                spec.repository(),
+                spec.image(),
+                spec.storage(),
+                spec.resources(),
+                spec.scheduling(),
+                ClusterOptions.of(spec.options()),
+                null,
+                null,
+                spec.legacy(),
+                spec.paused(),
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
+
+    private static ClusterStatus internal(EtcdClusterStatus status) {
+        // a status that was decoded without the field has no list
+        var members = Objects.requireNonNullElse(status.members(), List.<EtcdClusterStatus.MemberStatus>of()).stream()
+.map(member -> new ClusterStatus.MemberStatus(member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
+                .toList();
+        return new ClusterStatus(status.phase(), status.voters(), status.ready(), status.version(), status.clusterId(), status.leader(), status.clientService(), members, null, null);
+    }
+
+    private static EtcdClusterStatus published(ClusterStatus status) {
+        var members = status.members().stream()
+                .map(member -> new EtcdClusterStatus.MemberStatus(member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
+                .toList();
+        return new EtcdClusterStatus(status.phase(), status.voters(), status.ready(), status.version(), status.clusterId(), status.leader(), status.clientService(), members);
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The etcd operator: its program, its custom resource {@code EtcdCluster}, its reconciler and planner, and the client
+ * The etcd operator: its program, its custom resource {@code EtcdCluster}, its planner, and the client
  * interface to etcd. Everything else is below {@code internal} and may change in any release.
  */
 @NullMarked

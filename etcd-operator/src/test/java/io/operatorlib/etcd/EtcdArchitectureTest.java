@@ -88,8 +88,9 @@ final class EtcdArchitectureTest {
             Part.COREOS, Set.of(Part.CORE),
             Part.COMPOSITION, Set.of(Part.values()));
 
+    @SuppressWarnings("deprecation") // the rules also hold for deprecated types
     private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES = Set.of(
-            EtcdClusterSpec.class,
+            
             EtcdOperator.class,
             EtcdReconciler.class,
             JetcdEtcd.class,

@@ -4,12 +4,16 @@ import io.operatorlib.crd.Description;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object store of snapshots.
+ * The object store in {@link EtcdBackupSpec} and {@link EtcdRestoreSpec}, without the field {@code region}.
  *
  * @param path the bucket or container, a slash, and the name of the object or its prefix
  * @param secret name of the Secret with the credentials
  * @param endpoint by default that of the provider
+ * @deprecated The operator uses an internal record with all fields. No public type replaces it. Write the resource as YAML, or declare a
+ *     record with the fields that you need and a {@link io.operatorlib.Kind} for it. The fields are in
+ *     {@code kubectl explain etcdbackup.spec.store}.
  */
+@Deprecated(since = "0.1.0")
 public record BackupStore(
         @Description("Type of the object store. S3: Amazon S3 or a compatible one. ABS: Azure Blob Storage. GCS: Google"
                 + " Cloud Storage. OSS: Alibaba Cloud.")

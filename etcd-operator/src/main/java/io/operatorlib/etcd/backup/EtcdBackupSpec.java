@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desired snapshots of an etcd cluster.
+ * The spec of an {@code EtcdBackup} with some of its fields.
  *
  * @param cluster name of the EtcdCluster, in this namespace
  * @param endpoints client URLs of an etcd cluster that is not an EtcdCluster here
@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param store where snapshots are stored
  * @param schedule how often a snapshot is taken; by default, once
  * @param timeoutSeconds the maximum duration of one snapshot
+ * @deprecated The operator uses an internal record with all fields. No public type replaces it. Write the resource as YAML, or declare a
+ *     record with the fields that you need and a {@link io.operatorlib.Kind} for it. The fields are in
+ *     {@code kubectl explain etcdbackup.spec}.
  */
+@Deprecated(since = "0.1.0")
 @Description("The desired snapshots of an etcd cluster.")
 public record EtcdBackupSpec(
         @Description("Name of the EtcdCluster, in the namespace of this resource.") @Nullable

@@ -10,9 +10,12 @@ import io.operatorlib.crd.Description;
 import io.operatorlib.etcd.EtcdCluster;
 
 /**
- * The kinds {@code EtcdBackup} and {@code EtcdRestore} with the fields of the first release, and controllers that only report that
- * they do nothing. The operator has its own controllers for both kinds, so this is only for programs that use it already.
+ * The kinds {@code EtcdBackup} and {@code EtcdRestore} with some of their fields, and controllers that only report that they do
+ * nothing. Their messages say that the operator takes no backups, which is true only of a program that runs these controllers.
+ *
+ * @deprecated Use {@link io.operatorlib.etcd.EtcdOperator#create}, whose controllers take backups and restore them.
  */
+@Deprecated(since = "0.1.0")
 public final class Unserved {
     public static final Kind<EtcdBackupSpec, Status> BACKUP =
             Kind.of(EtcdCluster.GROUP, "v1", "EtcdBackup", EtcdBackupSpec.class, Status.class);

@@ -1,4 +1,4 @@
-/** The custom resources {@code EtcdBackup} and {@code EtcdRestore} with the fields of the first release. */
+/** Deprecated types for {@code EtcdBackup} and {@code EtcdRestore}. The operator has internal ones with all fields. */
 @NullMarked
 package io.operatorlib.etcd.backup;
 

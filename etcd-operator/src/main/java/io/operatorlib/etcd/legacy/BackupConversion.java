@@ -32,10 +32,12 @@ public final class BackupConversion {
             BackupV1Beta2.RestoreStatus.class);
 
     /** The conversion of backups. */
+    @SuppressWarnings("deprecation") // the type of this constant is public API
     public static final Conversion<EtcdBackupSpec, Unserved.Status> BACKUPS = Conversion.hub(Unserved.BACKUP)
             .untypedSpoke(BACKUP_V1BETA2, BackupConversion::backupToHub, BackupConversion::backupFromHub);
 
     /** The conversion of restores. */
+    @SuppressWarnings("deprecation") // the type of this constant is public API
     public static final Conversion<EtcdRestoreSpec, Unserved.Status> RESTORES = Conversion.hub(Unserved.RESTORE)
             .untypedSpoke(RESTORE_V1BETA2, BackupConversion::restoreToHub, BackupConversion::restoreFromHub);
 

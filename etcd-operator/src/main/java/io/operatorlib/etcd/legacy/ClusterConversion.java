@@ -25,6 +25,7 @@ public final class ClusterConversion {
             Kind.of(EtcdCluster.GROUP, "v1beta2", "EtcdCluster", V1Beta2Spec.class, V1Beta2Status.class);
 
     /** The conversion. */
+    @SuppressWarnings("deprecation") // the type of this constant is public API
     public static final Conversion<EtcdClusterSpec, EtcdClusterStatus> CONVERSION = Conversion.hub(EtcdCluster.KIND)
             .untypedSpoke(V1BETA2, ClusterConversion::toHub, ClusterConversion::fromHub)
             .keepUnconvertible(EtcdCluster.GROUP + "/conversion-data");

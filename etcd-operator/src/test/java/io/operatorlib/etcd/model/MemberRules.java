@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.model;
 
+import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.EtcdClusterSpec;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,7 @@ public final class MemberRules {
         if (asked.applied().voters().stream().anyMatch(voter -> !voter.started())) {
             model.violation("I2: a member was added while another had never started");
         }
-        if (voters >= EtcdClusterSpec.LARGEST_SIZE) {
+        if (voters >= EtcdCluster.LARGEST_SIZE) {
             model.violation("I11: a member was added to " + voters + " voters");
         }
         propose(asked, new LogEntry.AddMember(id, "", peerUrl, true));

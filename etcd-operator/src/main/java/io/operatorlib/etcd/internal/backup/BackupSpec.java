@@ -5,15 +5,13 @@ import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Minimum;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.backup.EtcdBackupSpec;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spec of an {@code EtcdBackup} with all its fields. {@link EtcdBackupSpec} has those of the first release: programs use
- * its constructor, so it cannot have more. New fields are added at the end: the name of the Job depends on their order.
+ * The spec of an {@code EtcdBackup}. New fields are added at the end: the name of the Job depends on their order.
  */
 @Description("The desired snapshots of an etcd cluster: one, or one after the other on a schedule.")
 public record BackupSpec(

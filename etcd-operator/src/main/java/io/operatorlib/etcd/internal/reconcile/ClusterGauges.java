@@ -2,9 +2,9 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
-import io.operatorlib.etcd.EtcdClusterStatus.MemberStatus;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.EtcdClusterStatus;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
@@ -111,7 +110,7 @@ final class StatusReport {
         };
     }
 
-    private List<EtcdClusterStatus.MemberStatus> members() {
+    private List<ClusterStatus.MemberStatus> members() {
         Map<String, MemberState> states =
                 next.members().stream().collect(Collectors.toMap(Member::name, Member::state));
         Map<String, Membership.Member> listed = new HashMap<>();
@@ -123,19 +122,19 @@ final class StatusReport {
                 .toList();
     }
 
-    private EtcdClusterStatus.MemberStatus member(
+    private ClusterStatus.MemberStatus member(
             String name, Membership.@Nullable Member listed, @Nullable MemberState state) {
         String message = Optional.ofNullable(inventory.pods().get(name))
                 .flatMap(PodView::trouble)
                 .or(() -> Optional.ofNullable(listed).flatMap(Membership.Member::complaint))
                 .orElse(null);
         if (listed == null) {
-            return new EtcdClusterStatus.MemberStatus(
+            return new ClusterStatus.MemberStatus(
                     name, null, membership.isPresent() ? "None" : "Unknown", "Unknown", null, message);
         }
         var serving = listed.health() instanceof Membership.Serving health ? health : null;
         boolean lost = state == MemberState.VOTER_LOST || state == MemberState.LEARNER_LOST;
-        return new EtcdClusterStatus.MemberStatus(
+        return new ClusterStatus.MemberStatus(
                 name,
                 Long.toHexString(listed.id()),
                 listed.learner() ? "Learner" : "Voter",

@@ -6,7 +6,6 @@ import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Pattern;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.backup.EtcdRestoreSpec;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
@@ -15,8 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spec of an {@code EtcdRestore} with all its fields. {@link EtcdRestoreSpec} has those of the first release: programs use
- * its constructor, so it cannot have more.
+ * The spec of an {@code EtcdRestore}.
  */
 @Description("The cluster to restore, and the data that it gets. All data that the cluster has is replaced.")
 public record RestoreSpec(

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
-import io.operatorlib.etcd.EtcdClusterStatus;
-import io.operatorlib.etcd.EtcdClusterStatus.MemberStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.io.IOException;
@@ -23,7 +22,7 @@ final class ClusterGaugesTest {
 
     @Test
     void gaugesShowTheStatusInNumbers() {
-        var status = new EtcdClusterStatus(
+        var status = new ClusterStatus(
                 "Degraded",
                 3,
                 1,
@@ -35,7 +34,7 @@ final class ClusterGaugesTest {
                         member("db-a", "Voter", "Serving", null),
                         member("db-b", "Voter", "Silent", null),
                         member("db-c", "Voter", "Silent", "CrashLoopBackOff"),
-                        member("db-d", "Learner", "Serving", null)));
+                        member("db-d", "Learner", "Serving", null)), null, null);
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
                 .containsEntry("etcd.cluster.size.wished {}", 3.0)
@@ -59,7 +58,7 @@ final class ClusterGaugesTest {
     @Test
     void thePageDescribesEveryGauge() throws IOException {
         var page = Files.readString(Checkout.file("docs/etcd-operator/monitoring.md"));
-        var status = new EtcdClusterStatus("Running", 0, 0, null, null, null, null, List.of());
+        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null);
         for (Measure measure : ClusterGauges.of(cluster(status))) {
             assertThat(page).contains("| `" + measure.name().replace('.', '_') + "` |");
             measure.tags().keySet().forEach(tag -> assertThat(page).contains("`" + tag + "`"));
@@ -72,9 +71,9 @@ final class ClusterGaugesTest {
                         measure -> measure.name() + " " + new TreeMap<>(measure.tags()), Measure::value));
     }
 
-    private static Resource<ClusterSpec, ClusterStatus> cluster(@Nullable EtcdClusterStatus status) {
+    private static Resource<ClusterSpec, ClusterStatus> cluster(@Nullable ClusterStatus status) {
         var seen = new ClusterFixture("{'size':3,'version':'3.6.16'}").seen();
-        return new Resource<>(seen.meta(), seen.spec(), status == null ? null : ClusterStatus.of(status));
+        return new Resource<>(seen.meta(), seen.spec(), status);
     }
 
     private static MemberStatus member(String name, String role, String health, @Nullable String message) {

@@ -84,7 +84,7 @@ public record ClusterOptions(
         @Nullable
         String autoCompactionRetention) {
 
-    static @Nullable ClusterOptions of(@Nullable EtcdOptions options) {
+    public static @Nullable ClusterOptions of(@Nullable EtcdOptions options) {
         return options == null
                 ? null
                 : new ClusterOptions(

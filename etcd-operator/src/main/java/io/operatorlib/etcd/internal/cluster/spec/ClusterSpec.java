@@ -11,7 +11,6 @@ import io.operatorlib.crd.Pattern;
 import io.operatorlib.crd.PreserveUnknown;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.EtcdClusterSpec;
 import io.operatorlib.etcd.EtcdOptions;
 import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.Storage;
@@ -20,8 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spec of an {@code EtcdCluster} with all its fields. {@link EtcdClusterSpec} has those of the first release: programs use
- * its constructor, so it cannot have more.
+ * The spec of an {@code EtcdCluster}.
  *
  * @param options of etcd itself
  * @param pod what members' pods have besides what the operator gives them
@@ -52,7 +50,7 @@ public record ClusterSpec(
                         + " the odd one below it. 0 hibernates the cluster: all pods are deleted and the volumes are kept, so it"
                         + " needs storage.persistent. Can be changed at any time.")
         @Minimum(0)
-        @Maximum(EtcdClusterSpec.LARGEST_SIZE)
+        @Maximum(EtcdCluster.LARGEST_SIZE)
         @Nullable
         Integer size,
 
@@ -142,28 +140,6 @@ public record ClusterSpec(
     /** The kind with this spec. */
     public static final Kind<ClusterSpec, ClusterStatus> KIND =
             Kind.of(EtcdCluster.GROUP, "v1", "EtcdCluster", ClusterSpec.class, ClusterStatus.class);
-
-    /** A spec with the fields of the first release. */
-    public static ClusterSpec of(EtcdClusterSpec spec) {
-        return new ClusterSpec(
-                spec.size(),
-                spec.version(),
-                spec.repository(),
-                spec.image(),
-                spec.storage(),
-                spec.resources(),
-                spec.scheduling(),
-                ClusterOptions.of(spec.options()),
-                null,
-                null,
-                spec.legacy(),
-                spec.paused(),
-                null,
-                null,
-                null,
-                null,
-                null);
-    }
 
     /** The encryption, also of a manifest for the CoreOS operator. The schema has the annotations of the accessor. */
     @Description(

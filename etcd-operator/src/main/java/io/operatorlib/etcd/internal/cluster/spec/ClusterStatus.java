@@ -1,13 +1,11 @@
 package io.operatorlib.etcd.internal.cluster.spec;
 
 import io.operatorlib.crd.Description;
-import io.operatorlib.etcd.EtcdClusterStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observed state of an etcd cluster with all its fields. {@link EtcdClusterStatus} has those of the first release: programs
- * use its constructor, so it cannot have more.
+ * The observed state of an etcd cluster.
  */
 @Description(
         "The observed state of the cluster. While etcd does not answer, the fields that only etcd knows are missing.")
@@ -35,7 +33,7 @@ public record ClusterStatus(
         String clientService,
 
         @Description("The members, and the pods and volumes of former members that still exist.")
-        List<EtcdClusterStatus.MemberStatus> members,
+        List<MemberStatus> members,
 
         @Description("The change of the members that is under way. Missing if they match the spec.") @Nullable
         Rollout rollout,
@@ -59,23 +57,26 @@ public record ClusterStatus(
             @Description("What the next step waits for, or is.")
             String message) {}
 
-    /** The fields of the first release. */
-    public EtcdClusterStatus common() {
-        return new EtcdClusterStatus(phase, voters, ready, version, clusterId, leader, clientService, members);
-    }
+    /** One member, or what is left of a former one. */
+    public record MemberStatus(
+            @Description("Name of the member, which is also the name of its pod and its volume claim.")
+            String name,
 
-    /** A status with the fields of the first release. */
-    public static ClusterStatus of(EtcdClusterStatus status) {
-        return new ClusterStatus(
-                status.phase(),
-                status.voters(),
-                status.ready(),
-                status.version(),
-                status.clusterId(),
-                status.leader(),
-                status.clientService(),
-                status.members(),
-                null,
-                null);
-    }
+            @Description("etcd's ID of the member, in hexadecimal digits. Missing if it is not in the member list.")
+            @Nullable
+            String id,
+
+            @Description(
+                    "Voter; Learner, which has no vote yet; None, if it is not in the member list; or Unknown, while"
+                            + " etcd does not answer.")
+            String role,
+
+            @Description("Serving; Silent, if it does not answer; Lost, if its data is lost; or Unknown.")
+            String health,
+
+            @Description("etcd version that the member runs.") @Nullable
+            String version,
+
+            @Description("What is wrong with the member. Missing if nothing is.") @Nullable
+            String message) {}
 }

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.cluster.spec;
 
 import io.operatorlib.Meta;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.EtcdClusterSpec;
 import io.operatorlib.etcd.EtcdOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,8 +142,8 @@ public final class SpecCheck {
             return Optional.of("spec.size is missing: set the number of members of the cluster (size 0 in v1beta2 means"
                     + " that it is missing); until then no member is created or removed");
         }
-        if (size < 0 || size > EtcdClusterSpec.LARGEST_SIZE) {
-            return Optional.of("spec.size must be between 0 and " + EtcdClusterSpec.LARGEST_SIZE);
+        if (size < 0 || size > EtcdCluster.LARGEST_SIZE) {
+            return Optional.of("spec.size must be between 0 and " + EtcdCluster.LARGEST_SIZE);
         }
         return size == 0 && !spec.persistent()
                 ? Optional.of("spec.size 0 hibernates the cluster and keeps only its volumes, so it needs"

@@ -2,12 +2,10 @@ package io.operatorlib.etcd.internal.cluster.spec;
 
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
-import io.operatorlib.etcd.backup.BackupStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object store of snapshots with all its fields. {@link BackupStore} has those of the first release: programs use its
- * constructor, so it cannot have more.
+ * The object store of snapshots.
  */
 public record StoreSpec(
         @Description(
@@ -41,7 +39,7 @@ public record StoreSpec(
         @Nullable
         String region) {
 
-    /** The types of {@link BackupStore}. */
+    /** The types of object stores that the CoreOS operator supported. */
     public enum Type {
         S3,
         ABS,

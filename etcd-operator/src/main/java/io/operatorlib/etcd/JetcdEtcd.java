@@ -257,11 +257,11 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
                 .count();
         return alive > endpoints.size() / 2
                 ? new EtcdException(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER)
-                : new EtcdException(EtcdException.Reason.NO_QUORUM, complaint(endpoints, answers));
+                : new EtcdException(EtcdException.Reason.NO_QUORUM, noQuorumMessage(endpoints, answers));
     }
 
     // sorted, so that the same state always gives the same text: it appears in a condition
-    private static String complaint(List<Endpoint> endpoints, Map<String, Answer> answers) {
+    private static String noQuorumMessage(List<Endpoint> endpoints, Map<String, Answer> answers) {
         var texts = endpoints.stream()
                 .map(endpoint -> answered(answers, endpoint).why())
                 .distinct()

@@ -33,10 +33,20 @@ public record Membership(long clusterId, long leader, List<Member> members) {
         }
 
         /** The alarms and errors that it reports; empty if there are none, or if it does not answer. */
-        public Optional<String> complaint() {
+        public Optional<String> reportedErrors() {
             return health instanceof Serving serving && !serving.errors().isEmpty()
                     ? Optional.of(String.join("; ", serving.errors()))
                     : Optional.empty();
+        }
+
+        /**
+         * The alarms and errors that it reports.
+         *
+         * @deprecated use {@link #reportedErrors()}
+         */
+        @Deprecated(since = "0.1.0")
+        public Optional<String> complaint() {
+            return reportedErrors();
         }
     }
 

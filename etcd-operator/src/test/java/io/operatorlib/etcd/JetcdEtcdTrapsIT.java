@@ -94,16 +94,16 @@ final class JetcdEtcdTrapsIT {
         byte[] goAway = {0, 0, 8, 7, 0, 0, 0, 0, 0, 0x7f, -1, -1, -1, 0, 0, 0, 0};
         try (var member = new ServerSocket(0, 5, InetAddress.getByName("127.77.9.4"))) {
             var endpoint = new Etcd.Endpoint("http://127.77.9.4:2380", "http://127.77.9.4:" + member.getLocalPort());
-            var asking = new Thread(() -> assertThatThrownBy(() -> etcd.observe(CLUSTER, List.of(endpoint)))
+            var caller = new Thread(() -> assertThatThrownBy(() -> etcd.observe(CLUSTER, List.of(endpoint)))
                     .isInstanceOf(EtcdException.class));
-            asking.start();
+            caller.start();
             try (var connection = member.accept()) {
                 connection.setSoTimeout((int) Duration.ofSeconds(30).toMillis()); // a busy machine may be slow
                 connection.getOutputStream().write(settings);
                 connection.getOutputStream().write(goAway);
                 connection.getInputStream().readAllBytes(); // ends when the other side closes
             }
-            asking.join();
+            caller.join();
             assertThat(etcd.connections()).isZero();
         }
     }
@@ -133,7 +133,7 @@ final class JetcdEtcdTrapsIT {
         }
         var member = observe().member(LIVE.peerUrl()).orElseThrow();
         assertThat(member.serving()).isTrue();
-        assertThat(member.complaint())
+        assertThat(member.reportedErrors())
                 .hasValueSatisfying(words -> assertThat(words).contains("NOSPACE"));
     }
 

@@ -130,7 +130,7 @@ public final class EtcdProcess {
 
     /** Tells whether this process and another one can connect with the encryption that the member list says. */
     boolean speaksWith(EtcdProcess other) {
-        return !(flags.hasPeerCertificate() || other.flags.hasPeerCertificate()) // nobody has TLS
+        return !(flags.hasPeerCertificate() || other.flags.hasPeerCertificate()) // no member has TLS
                 || (answersAt(other) && other.answersAt(this));
     }
 

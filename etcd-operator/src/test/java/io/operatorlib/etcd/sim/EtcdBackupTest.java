@@ -85,7 +85,7 @@ class EtcdBackupTest {
 
     @Test
     @Sampled
-    void eachBackupIsTakenOnceAndReportedWhateverIsLost() {
+    void eachBackupIsTakenOnceAndReportedAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("backup", 1, this::takeOneSnapshotAndThenMoreOnASchedule);
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
@@ -93,7 +93,7 @@ class EtcdBackupTest {
 
     @Test
     @Sampled
-    void aRestoredClusterHasTheDataOfTheSnapshotWhateverIsLost() {
+    void aRestoredClusterHasTheDataOfTheSnapshotAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();

@@ -54,7 +54,7 @@ final class EtcdFaults {
                         edit("somebody deletes the members' Service", cluster -> delete(cluster, HEADLESS_SERVICE)))
                 .fault(edit("somebody deletes the clients' Service", cluster -> delete(cluster, CLIENT_SERVICE)))
                 .fault(edit("somebody deletes the budget", cluster -> delete(cluster, BUDGET)))
-                .fault(edit("somebody deletes the latch", cluster -> {
+                .fault(edit("somebody deletes the bootstrap record", cluster -> {
                     if (cluster.canLoseOne()) { // before the cluster has formed, nothing else has this data
                         delete(cluster, BOOTSTRAP_RECORD);
                     }

@@ -124,7 +124,7 @@ class EtcdRestoreTest {
 
     @Test
     @Sampled
-    void aClusterGoesBackToItsSnapshotOnceWhateverIsLost() {
+    void aClusterGoesBackToItsSnapshotOnceAtEachCrashPoint() {
         var runs = new CrashSample(7, 1).run("restore in place", 1, sim -> restoreARunningCluster(sim, 1, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();
@@ -146,7 +146,7 @@ class EtcdRestoreTest {
 
     @Test
     @Sampled
-    void aClusterWithoutQuorumIsRecoveredFromItsSurvivorWhateverIsLost() {
+    void aClusterWithoutQuorumIsRecoveredFromItsSurvivorAtEachCrashPoint() {
         var runs = new CrashSample(17, 5).run("recovery", 1, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));
         assertThat(runs.orThrow().failures()).isEmpty();

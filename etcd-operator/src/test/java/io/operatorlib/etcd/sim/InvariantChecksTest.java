@@ -48,7 +48,7 @@ class InvariantChecksTest {
     // ---- requests to etcd ----
 
     @Test
-    void i1_aChangeOnAMemberListThatNobodyHasRead() {
+    void i1_aChangeOnAMemberListThatWasNotRead() {
         form(3, 3);
         testbed.pass(EtcdModel.HEALTH_INTERVAL);
         ask(etcd -> etcd.addLearner(nodes.get(0).endpoint(), testbed.node(4).peerUrl(), CHANGE_DEADLINE));
@@ -116,7 +116,7 @@ class InvariantChecksTest {
     }
 
     @Test
-    void i14_aClusterThatIsBegunAnew() {
+    void i14_aClusterThatIsBootstrappedAgain() {
         form(1, 1);
         testbed.kill(nodes.get(0));
         testbed.wipe(nodes.get(0));
@@ -200,7 +200,7 @@ class InvariantChecksTest {
     }
 
     @Test
-    void i14_aClusterThatIsBegunFromARecordThatIsNotArmed() {
+    void i14_aClusterThatIsBootstrappedFromARecordThatIsNotArmed() {
         try (var sim = Sim.seeded(1)) {
             var cluster = new TestCluster(sim, role);
             cluster.create(1);

@@ -18,10 +18,10 @@ import java.util.Optional;
 /** Observes the membership of a cluster in etcd, more often while something is changing. */
 public final class MembershipObserver implements ExternalStateSource<ClusterSpec, ClusterStatus, Membership> {
     /** While the operator changes something, the next step waits for this observation. */
-    private static final Duration IN_MOTION = Duration.ofMillis(150);
+    private static final Duration CHANGING = Duration.ofMillis(150);
 
     /** While members are unavailable for a reason that may pass by itself, such as a restart. */
-    private static final Duration UNEASY = Duration.ofSeconds(1);
+    private static final Duration DEGRADED = Duration.ofSeconds(1);
 
     /** While a user has to act: the result of the action should show soon. */
     private static final Duration BLOCKED = Duration.ofSeconds(3);
@@ -30,7 +30,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
      * While all members serve. Readiness probes report a failure within seconds; this interval is for what no pod shows,
      * such as an alarm or a change of leader.
      */
-    private static final Duration AT_REST = Duration.ofSeconds(15);
+    private static final Duration STEADY = Duration.ofSeconds(15);
 
     private final Etcd etcd;
 
@@ -58,19 +58,19 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
     /** The time until the next observation. It is short while a pod is not ready. */
     public static Duration interval(Observed<ClusterSpec, ClusterStatus> seen) {
         if (seen.deleting()) {
-            return AT_REST;
+            return STEADY;
         }
         if (BootstrapRecord.find(seen)
                 .flatMap(Restoration::find)
                 .filter(Restoration::isReplaced)
                 .isPresent()) {
-            return IN_MOTION;
+            return CHANGING;
         }
         var inventory = MemberInventory.of(seen);
         var next = ClusterReconciler.nextSteps(seen, inventory, Optional.empty());
         return switch (next.reason()) {
-            case ALL_SERVING, PAUSED -> inventory.pods().values().stream().allMatch(PodView::ready) ? AT_REST : UNEASY;
-            case HIBERNATED, SPEC_INVALID, OLD_OPERATOR, OLD_MEMBERS -> AT_REST;
+            case ALL_SERVING, PAUSED -> inventory.pods().values().stream().allMatch(PodView::ready) ? STEADY : DEGRADED;
+            case HIBERNATED, SPEC_INVALID, OLD_OPERATOR, OLD_MEMBERS -> STEADY;
             case DATA_LOST,
                     QUORUM_LOST,
                     FOREIGN_MEMBER,
@@ -79,8 +79,8 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
                     SNAPSHOT_PENDING,
                     WRONG_VERSION -> BLOCKED;
             case MEMBER_SILENT, POD_LEAVING, ETCD_UNREACHABLE, POD_NOT_RUNNING, TOO_FEW_HEALTHY, BOOTSTRAP_BROKEN ->
-                UNEASY;
-            default -> IN_MOTION;
+                DEGRADED;
+            default -> CHANGING;
         };
     }
 }

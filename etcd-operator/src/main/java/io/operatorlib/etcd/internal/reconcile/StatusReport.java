@@ -126,7 +126,7 @@ final class StatusReport {
             String name, Membership.@Nullable Member listed, @Nullable MemberState state) {
         String message = Optional.ofNullable(inventory.pods().get(name))
                 .flatMap(PodView::trouble)
-                .or(() -> Optional.ofNullable(listed).flatMap(Membership.Member::complaint))
+                .or(() -> Optional.ofNullable(listed).flatMap(Membership.Member::reportedErrors))
                 .orElse(null);
         if (listed == null) {
             return new ClusterStatus.MemberStatus(

@@ -35,9 +35,9 @@ public record RestoredMember(long clusterId, Etcd.Endpoint endpoint) implements 
             var client = MemberInventory.of(seen).client(etcd);
             try {
                 var membership = client.observe(act.clusterId(), List.of(act.endpoint()));
-                boolean complains = membership.members().stream()
-                        .anyMatch(member -> member.complaint().isPresent());
-                if (complains) {
+                boolean reportsErrors = membership.members().stream()
+                        .anyMatch(member -> member.reportedErrors().isPresent());
+                if (reportsErrors) {
                     client.clearAlarms(act.endpoint(), context.timeout(Etcd.CHANGE_DEADLINE));
                 }
             } catch (EtcdException e) {

@@ -33,7 +33,7 @@ final class ClusterConditionsTest {
     }
 
     @Test
-    void aRunningClusterOfAnOldVersionIsLeftAloneAndTold() {
+    void aRunningClusterOfAnOldVersionIsReportedAndNotChanged() {
         var cluster =
                 new ClusterFixture("{'size':3,'version':'3.5.3'}").formed().known();
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
@@ -134,7 +134,7 @@ final class ClusterConditionsTest {
                 "Create Pod", "Forbidden", "pods \"db-x2x4z\" is forbidden: exceeded quota: small", Instant.EPOCH, 2);
         assertThat(cluster.reason("Ready")).isEqualTo("False ObjectRefused");
         assertThat(cluster.message("Ready"))
-                .as("without the name, which each attempt draws anew")
+                .as("without the name, which each attempt draws again")
                 .contains("pods \"db-*\" is forbidden: exceeded quota: small");
         assertThat(cluster.plan().events().toString()).contains("ObjectRefused");
         assertThat(cluster.steps()).as("it tries again").hasSize(4);
@@ -145,7 +145,7 @@ final class ClusterConditionsTest {
     @Test
     void enabledAuthenticationIsNamed() {
         var cluster = new ClusterFixture(THREE).formed();
-        cluster.fact = ExternalState.unknown(EtcdException.AUTHENTICATION);
+        cluster.membership = ExternalState.unknown(EtcdException.AUTHENTICATION);
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False " + Reason.AUTHENTICATION_ENABLED.code());
         assertThat(cluster.message("Ready")).contains("spec.userSecret");
@@ -155,10 +155,10 @@ final class ClusterConditionsTest {
     @Test
     void anElectionIsNoUnreachableCluster() {
         var cluster = new ClusterFixture(THREE).formed();
-        cluster.fact = ExternalState.unknown(EtcdException.NO_LEADER);
+        cluster.membership = ExternalState.unknown(EtcdException.NO_LEADER);
         assertThat(cluster.reason("Ready")).isEqualTo("False LeaderUnsettled");
         assertThat(cluster.reason("Available")).isEqualTo("False LeaderUnsettled");
-        cluster.fact = ExternalState.unknown("no answer in time");
+        cluster.membership = ExternalState.unknown("no answer in time");
         assertThat(cluster.reason("Ready")).isEqualTo("False EtcdUnreachable");
     }
 }

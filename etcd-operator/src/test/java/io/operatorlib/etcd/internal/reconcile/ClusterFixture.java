@@ -67,7 +67,7 @@ public final class ClusterFixture {
     public long generation = 1;
     public Instant now = NOW;
     List<String> alarms = List.of();
-    public ExternalState<Membership> fact = ExternalState.unknown("no member serves");
+    public ExternalState<Membership> membership = ExternalState.unknown("no member serves");
     public ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
     Outcome lastOutcome = new Outcome.None();
     public final List<IssuedSecret> secrets = new ArrayList<>();
@@ -138,7 +138,7 @@ public final class ClusterFixture {
                                 ? new Membership.Serving(releases.getOrDefault(seed, template.version()), alarms)
                                 : new Membership.Silent("it has no address")))
                 .toList();
-        fact = ExternalState.known(
+        membership = ExternalState.known(
                 new Membership(record().clusterId(), members.get(2).id(), members));
         return this;
     }
@@ -186,7 +186,7 @@ public final class ClusterFixture {
                 .watched(V1PersistentVolumeClaim.class, List.copyOf(claims.values()))
                 .watched(CoreOsOperator.class, coreOsOperators)
                 .watched(RestoreRequest.class, requests)
-                .externalState(Membership.class, fact)
+                .externalState(Membership.class, membership)
                 .externalState(ClusterVersion.class, version)
                 .externalState(NamedSecrets.class, named)
                 .externalState(Survivors.class, ExternalState.known(survivors))

@@ -184,7 +184,7 @@ final class ClusterReconcilerTest {
     void nothingIsReportedOrDoneBeforeEtcdWasObserved() {
         var cluster = new ClusterFixture(PERSISTENT).formed();
         cluster.pods.remove("db-a");
-        cluster.fact = ExternalState.pending("not polled since the last action");
+        cluster.membership = ExternalState.pending("not polled since the last action");
         assertThat(cluster.plan().steps()).isEmpty();
         assertThat(cluster.plan().conditions()).isEmpty();
         assertThat(cluster.plan().status()).isNull();
@@ -228,7 +228,7 @@ final class ClusterReconcilerTest {
                 .remove(Labels.CLUSTER);
         var back = "patch db-a {metadata={labels={etcd_cluster=db}}}";
         assertThat(cluster.steps()).containsExactly(back);
-        cluster.fact = ExternalState.unknown("no quorum");
+        cluster.membership = ExternalState.unknown("no quorum");
         assertThat(cluster.steps()).containsExactly(back);
     }
 
@@ -274,7 +274,7 @@ final class ClusterReconcilerTest {
         cluster.maps.get(0).getMetadata().putAnnotationsItem(BootstrapRecord.HIBERNATING, "true");
         assertThat(cluster.steps()).containsExactly("delete db-a", "delete db-b", "delete db-c");
         cluster.pods.clear();
-        cluster.fact = ExternalState.unknown("no member's pod has an address");
+        cluster.membership = ExternalState.unknown("no member's pod has an address");
         assertThat(cluster.steps()).isEmpty();
         cluster.edited(PERSISTENT);
         assertThat(cluster.steps()).containsExactly("create Pod", "create Pod", "create Pod");

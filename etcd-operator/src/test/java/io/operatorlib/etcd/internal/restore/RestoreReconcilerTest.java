@@ -102,7 +102,7 @@ final class RestoreReconcilerTest {
         assertThat(plan().steps()).isEmpty();
         requests.clear();
         progress.add(new Progress("ns", "db", null, List.of("uid")));
-        assertThat(ready()).as("somebody deleted the request").startsWith("True Restored");
+        assertThat(ready()).as("a user deleted the request").startsWith("True Restored");
         assertThat(plan().steps()).isEmpty();
     }
 

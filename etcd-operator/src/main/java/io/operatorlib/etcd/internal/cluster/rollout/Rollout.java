@@ -132,7 +132,7 @@ public final class Rollout {
     }
 
     /**
-     * Tells whether somebody else has upgraded a member from 3.4, so without the preparation for it. Its data may mark present
+     * Tells whether a user has upgraded a member from 3.4, so without the preparation for it. Its data may mark present
      * members as removed, which 3.6 believes. A new member gets another ID, which is not marked.
      */
     private static boolean isUnprepared(Unit unit) {

@@ -148,10 +148,10 @@ public final class ServingCluster {
     }
 
     private NextSteps settled(Plan<ClusterStatus> plan) {
-        String complaints = complaints();
-        return complaints.isEmpty()
+        String errors = reportedErrors();
+        return errors.isEmpty()
                 ? NextSteps.waiting(plan, Reason.ALL_SERVING, "all " + members.size() + " members serve")
-                : NextSteps.blocked(plan, Reason.MEMBER_COMPLAINS, complaints);
+                : NextSteps.blocked(plan, Reason.MEMBER_COMPLAINS, errors);
     }
 
     /**
@@ -169,12 +169,12 @@ public final class ServingCluster {
 
     /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
     private boolean isCorrupt() {
-        return complaints().contains("CORRUPT");
+        return reportedErrors().contains("CORRUPT");
     }
 
-    private String complaints() {
+    private String reportedErrors() {
         return membership.members().stream()
-                .flatMap(member -> member.complaint().stream().map(text -> member.name() + " reports: " + text))
+                .flatMap(member -> member.reportedErrors().stream().map(text -> member.name() + " reports: " + text))
                 .collect(Collectors.joining("; "));
     }
 

@@ -20,7 +20,7 @@ final class EtcdErrorsTest {
             PERMISSION_DENIED   | etcdserver: permission denied            | AUTHENTICATION
             UNAUTHENTICATED     | etcdserver: invalid auth token           | AUTHENTICATION
             """)
-    void anErrorHasItsReasonWhateverItsCode(Status.Code code, String message, Reason reason) {
+    void anErrorHasItsReasonRegardlessOfItsCode(Status.Code code, String message, Reason reason) {
         assertThat(EtcdErrors.reason(code.toStatus().withDescription(message))).isEqualTo(reason);
     }
 }

@@ -234,7 +234,7 @@ final class RolloutTest {
                 .contains(new Rollout.MoveLeader(
                         units.get(2).member(), units.get(1).member()));
         assertThat(new Rollout(units, TARGET, true, Optional.of(6)).size(3))
-                .as("with volumes nobody joins")
+                .as("with volumes no member joins")
                 .isEqualTo(3);
     }
 

@@ -37,7 +37,8 @@ final class ClusterGaugesTest {
                         member("db-d", "Learner", "Serving", null)), null, null);
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
-                .containsEntry("etcd.cluster.size.wished {}", 3.0)
+                .containsEntry("etcd.cluster.size.desired {}", 3.0)
+.containsEntry("etcd.cluster.size.wished {}", 3.0)
                 .containsEntry("etcd.cluster.paused {}", 0.0)
                 .containsEntry("etcd.cluster.members {health=Serving, role=Voter}", 1.0)
                 .containsEntry("etcd.cluster.members {health=Silent, role=Voter}", 2.0)
@@ -51,8 +52,9 @@ final class ClusterGaugesTest {
     @Test
     void withoutAStatusOnlyTheSpecIsShown() {
         assertThat(numbers(ClusterGauges.of(cluster(null))))
-                .hasSize(2)
-                .containsEntry("etcd.cluster.size.wished {}", 3.0);
+                .hasSize(3)
+                .containsEntry("etcd.cluster.size.desired {}", 3.0)
+.containsEntry("etcd.cluster.size.wished {}", 3.0);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd;
 
-import java.util.Objects;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -14,12 +12,14 @@ import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * An adapter from {@link EtcdClusterSpec} to the operator's internal reconciler. The operator does not run it. It supplies no
@@ -85,15 +85,35 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
     private static ClusterStatus internal(EtcdClusterStatus status) {
         // a status that was decoded without the field has no list
         var members = Objects.requireNonNullElse(status.members(), List.<EtcdClusterStatus.MemberStatus>of()).stream()
-.map(member -> new ClusterStatus.MemberStatus(member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
+                .map(member -> new ClusterStatus.MemberStatus(
+                        member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
                 .toList();
-        return new ClusterStatus(status.phase(), status.voters(), status.ready(), status.version(), status.clusterId(), status.leader(), status.clientService(), members, null, null);
+        return new ClusterStatus(
+                status.phase(),
+                status.voters(),
+                status.ready(),
+                status.version(),
+                status.clusterId(),
+                status.leader(),
+                status.clientService(),
+                members,
+                null,
+                null);
     }
 
     private static EtcdClusterStatus published(ClusterStatus status) {
         var members = status.members().stream()
-                .map(member -> new EtcdClusterStatus.MemberStatus(member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
+                .map(member -> new EtcdClusterStatus.MemberStatus(
+                        member.name(), member.id(), member.role(), member.health(), member.version(), member.message()))
                 .toList();
-        return new EtcdClusterStatus(status.phase(), status.voters(), status.ready(), status.version(), status.clusterId(), status.leader(), status.clientService(), members);
+        return new EtcdClusterStatus(
+                status.phase(),
+                status.voters(),
+                status.ready(),
+                status.version(),
+                status.clusterId(),
+                status.leader(),
+                status.clientService(),
+                members);
     }
 }

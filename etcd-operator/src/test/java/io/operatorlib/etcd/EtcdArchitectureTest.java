@@ -89,13 +89,8 @@ final class EtcdArchitectureTest {
             Part.COMPOSITION, Set.of(Part.values()));
 
     @SuppressWarnings("deprecation") // the rules also hold for deprecated types
-    private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES = Set.of(
-            
-            EtcdOperator.class,
-            EtcdReconciler.class,
-            JetcdEtcd.class,
-            Planner.class,
-            Storage.class);
+    private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES =
+            Set.of(EtcdOperator.class, EtcdReconciler.class, JetcdEtcd.class, Planner.class, Storage.class);
 
     private static final DescribedPredicate<JavaClass> PLANNER = among(
             "belong to the planner",
@@ -244,8 +239,8 @@ final class EtcdArchitectureTest {
                         "java.nio.charset",
                         "java.security",
                         "org.jspecify..",
-"org.immutables.value", // annotations only
-"com.google.gson..",
+                        "org.immutables.value", // annotations only
+                        "com.google.gson..",
                         "io.kubernetes.client.common",
                         "io.kubernetes.client.custom",
                         "io.kubernetes.client.openapi.models",

@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.model;
 
-import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
 import java.nio.charset.StandardCharsets;

@@ -19,7 +19,6 @@ public final class ClusterGauges {
     /** The older name of {@link #DESIRED_SIZE}, which alerts and dashboards may use. */
     static final String DESIRED_SIZE_ALIAS = "etcd.cluster.size.wished";
 
-
     static final String PAUSED = "etcd.cluster.paused";
     static final String MEMBERS = "etcd.cluster.members";
     static final String ROLE = "role";
@@ -41,8 +40,8 @@ public final class ClusterGauges {
         var measures = new ArrayList<Measure>();
         if (cluster.spec().size() != null) {
             int size = SpecCheck.size(cluster.spec());
-measures.add(Measure.of(DESIRED_SIZE, size));
-measures.add(Measure.of(DESIRED_SIZE_ALIAS, size));
+            measures.add(Measure.of(DESIRED_SIZE, size));
+            measures.add(Measure.of(DESIRED_SIZE_ALIAS, size));
         }
         measures.add(Measure.of(PAUSED, cluster.spec().isPaused()));
         var status = cluster.status();

@@ -110,7 +110,8 @@ public final class ClusterReconciler {
         if (seen.spec().isPaused()) {
             var paused = NextSteps.waiting(
                     Plan.withoutStatus(), Reason.PAUSED, "spec.paused is true: the operator changes nothing");
-            return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored))).orElse(paused);
+            return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
+                    .orElse(paused);
         }
         var extensions = new Extensions(new SnapshotData(operatorImage), UpgradeSnapshot::new);
         var bootstrap = new Bootstrap(seen, inventory, extensions);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -34,11 +34,13 @@ final class ClusterGaugesTest {
                         member("db-a", "Voter", "Serving", null),
                         member("db-b", "Voter", "Silent", null),
                         member("db-c", "Voter", "Silent", "CrashLoopBackOff"),
-                        member("db-d", "Learner", "Serving", null)), null, null);
+                        member("db-d", "Learner", "Serving", null)),
+                null,
+                null);
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
                 .containsEntry("etcd.cluster.size.desired {}", 3.0)
-.containsEntry("etcd.cluster.size.wished {}", 3.0)
+                .containsEntry("etcd.cluster.size.wished {}", 3.0)
                 .containsEntry("etcd.cluster.paused {}", 0.0)
                 .containsEntry("etcd.cluster.members {health=Serving, role=Voter}", 1.0)
                 .containsEntry("etcd.cluster.members {health=Silent, role=Voter}", 2.0)
@@ -54,7 +56,7 @@ final class ClusterGaugesTest {
         assertThat(numbers(ClusterGauges.of(cluster(null))))
                 .hasSize(3)
                 .containsEntry("etcd.cluster.size.desired {}", 3.0)
-.containsEntry("etcd.cluster.size.wished {}", 3.0);
+                .containsEntry("etcd.cluster.size.wished {}", 3.0);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import javax.annotation.processing.Generated;
-import org.immutables.value.Value;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
@@ -15,13 +13,18 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.annotation.processing.Generated;
+import org.immutables.value.Value;
 
 /**
  * The outcome of one decision: the steps to take now, and the reason why there are no more. The reconciler adds the status.
  * Immutables generates the implementation and the copy methods of {@code WithNextSteps}.
  */
 @Value.Immutable
-@Value.Style(visibility = Value.Style.ImplementationVisibility.PACKAGE, jdkOnly = true, allowedClasspathAnnotations = {Generated.class, SuppressWarnings.class})
+@Value.Style(
+        visibility = Value.Style.ImplementationVisibility.PACKAGE,
+        jdkOnly = true,
+        allowedClasspathAnnotations = {Generated.class, SuppressWarnings.class})
 public interface NextSteps extends WithNextSteps {
     Plan<ClusterStatus> plan();
 
@@ -47,7 +50,12 @@ public interface NextSteps extends WithNextSteps {
 
     /** The cluster changes, or will change by itself. */
     static NextSteps waiting(Plan<ClusterStatus> plan, Reason reason, String message) {
-        return ImmutableNextSteps.builder().plan(plan).reason(reason).message(message).blocked(false).build();
+        return ImmutableNextSteps.builder()
+                .plan(plan)
+                .reason(reason)
+                .message(message)
+                .blocked(false)
+                .build();
     }
 
     /** The cluster stays in this state until a user acts. */
@@ -79,7 +87,9 @@ public interface NextSteps extends WithNextSteps {
 
     /** The same steps of a cluster that is not ready, even if all members serve. */
     default NextSteps unfinished(String why) {
-        return reason() == Reason.ALL_SERVING ? withReason(Reason.CHANGING).withMessage(why).withBlocked(false) : this;
+        return reason() == Reason.ALL_SERVING
+                ? withReason(Reason.CHANGING).withMessage(why).withBlocked(false)
+                : this;
     }
 
     /** One plan after the other. */

@@ -67,7 +67,11 @@ public final class ServingCluster {
                     .nextSteps()
                     .withMembers(members);
         }
-        return decided().withRecord(record).withMembers(members).withTarget(target).withRollout(rollout);
+        return decided()
+                .withRecord(record)
+                .withMembers(members)
+                .withTarget(target)
+                .withRollout(rollout);
     }
 
     private NextSteps decided() {

@@ -260,11 +260,7 @@ abstract class UpgradeContract extends EtcdFixture {
 
     // ---- steps ----
 
-    /**
-     * Forms a cluster of the first of these versions.
-     *
-     * @param minors the versions that a test needs; without one of them it is skipped
-     */
+    /** Forms a cluster of this minor version. */
     private List<Node> formWith(int size, int minor) {
         var nodes = IntStream.rangeClosed(1, size).mapToObj(testbed::node).toList();
         nodes.forEach(node -> testbed.runs(node, minor));

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import javax.annotation.processing.Generated;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -228,28 +229,29 @@ final class EtcdArchitectureTest {
                                 RestoreCommand.class))))
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
-                        "java.lang..",
-                        "java.math",
-                        "java.util",
-                        "java.util.function",
-                        "java.util.stream",
-                        "java.time..",
-                        "java.util.regex",
-                        "java.nio",
-                        "java.nio.charset",
-                        "java.security",
-                        "org.jspecify..",
-                        "org.immutables.value", // annotations only
-                        "com.google.gson..",
-                        "io.kubernetes.client.common",
-                        "io.kubernetes.client.custom",
-                        "io.kubernetes.client.openapi.models",
-                        "io.kubernetes.client.util.generic.dynamic",
-                        "io.operatorlib",
-                        "io.operatorlib.conversion",
-                        "io.operatorlib.crd",
-                        "io.operatorlib.tls",
-                        "io.operatorlib.etcd.."))
+                                "java.lang..",
+                                "java.math",
+                                "java.util",
+                                "java.util.function",
+                                "java.util.stream",
+                                "java.time..",
+                                "java.util.regex",
+                                "java.nio",
+                                "java.nio.charset",
+                                "java.security",
+                                "org.jspecify..",
+                                "org.immutables.value", // annotations only
+                                "com.google.gson..",
+                                "io.kubernetes.client.common",
+                                "io.kubernetes.client.custom",
+                                "io.kubernetes.client.openapi.models",
+                                "io.kubernetes.client.util.generic.dynamic",
+                                "io.operatorlib",
+                                "io.operatorlib.conversion",
+                                "io.operatorlib.crd",
+                                "io.operatorlib.tls",
+                                "io.operatorlib.etcd..")
+                        .or(JavaClass.Predicates.equivalentTo(Generated.class)))
                 .check(CLASSES);
     }
 

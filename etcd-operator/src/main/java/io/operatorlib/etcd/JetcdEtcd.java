@@ -1,6 +1,6 @@
 package io.operatorlib.etcd;
 
-import static io.operatorlib.etcd.internal.client.EtcdErrors.call;
+import static io.operatorlib.etcd.internal.cluster.client.EtcdErrors.call;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
@@ -20,15 +20,15 @@ import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Status;
-import io.operatorlib.etcd.internal.client.Alarms;
-import io.operatorlib.etcd.internal.client.Answer;
-import io.operatorlib.etcd.internal.client.AuthClient;
-import io.operatorlib.etcd.internal.client.EtcdChannels;
-import io.operatorlib.etcd.internal.client.EtcdErrors;
-import io.operatorlib.etcd.internal.client.EtcdVersions;
-import io.operatorlib.etcd.internal.client.Logins;
-import io.operatorlib.etcd.internal.client.Target;
-import io.operatorlib.etcd.internal.client.UpgradePreparation;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
+import io.operatorlib.etcd.internal.cluster.client.Answer;
+import io.operatorlib.etcd.internal.cluster.client.AuthClient;
+import io.operatorlib.etcd.internal.cluster.client.EtcdChannels;
+import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.client.EtcdVersions;
+import io.operatorlib.etcd.internal.cluster.client.Logins;
+import io.operatorlib.etcd.internal.cluster.client.Target;
+import io.operatorlib.etcd.internal.cluster.client.UpgradePreparation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -257,11 +257,11 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
                 .count();
         return alive > endpoints.size() / 2
                 ? new EtcdException(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER)
-                : new EtcdException(EtcdException.Reason.NO_QUORUM, complaint(endpoints, answers));
+                : new EtcdException(EtcdException.Reason.NO_QUORUM, noQuorumMessage(endpoints, answers));
     }
 
     // sorted, so that the same state always gives the same text: it appears in a condition
-    private static String complaint(List<Endpoint> endpoints, Map<String, Answer> answers) {
+    private static String noQuorumMessage(List<Endpoint> endpoints, Map<String, Answer> answers) {
         var texts = endpoints.stream()
                 .map(endpoint -> answered(answers, endpoint).why())
                 .distinct()

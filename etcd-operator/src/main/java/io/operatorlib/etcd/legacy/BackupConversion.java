@@ -6,8 +6,8 @@ import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.backup.EtcdBackupSpec;
 import io.operatorlib.etcd.backup.EtcdRestoreSpec;
 import io.operatorlib.etcd.backup.Unserved;
-import io.operatorlib.etcd.internal.conversion.BackupV1Beta2;
-import io.operatorlib.etcd.internal.conversion.JsonTree;
+import io.operatorlib.etcd.internal.coreos.conversion.BackupV1Beta2;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +32,12 @@ public final class BackupConversion {
             BackupV1Beta2.RestoreStatus.class);
 
     /** The conversion of backups. */
+    @SuppressWarnings("deprecation") // the type of this constant is public API
     public static final Conversion<EtcdBackupSpec, Unserved.Status> BACKUPS = Conversion.hub(Unserved.BACKUP)
             .untypedSpoke(BACKUP_V1BETA2, BackupConversion::backupToHub, BackupConversion::backupFromHub);
 
     /** The conversion of restores. */
+    @SuppressWarnings("deprecation") // the type of this constant is public API
     public static final Conversion<EtcdRestoreSpec, Unserved.Status> RESTORES = Conversion.hub(Unserved.RESTORE)
             .untypedSpoke(RESTORE_V1BETA2, BackupConversion::restoreToHub, BackupConversion::restoreFromHub);
 

@@ -8,17 +8,28 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Planner;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.Scheduling;
-import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.certificates.CertificateIssuer;
+import io.operatorlib.etcd.internal.backup.UpgradeSnapshot;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.steps.Bootstrap;
+import io.operatorlib.etcd.internal.cluster.steps.ClusterResources;
+import io.operatorlib.etcd.internal.cluster.steps.Extensions;
+import io.operatorlib.etcd.internal.cluster.steps.Hibernation;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import io.operatorlib.etcd.internal.cluster.steps.ServingCluster;
+import io.operatorlib.etcd.internal.cluster.steps.UnreachableCluster;
 import io.operatorlib.etcd.internal.coreos.CoreOsMembers;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
-import io.operatorlib.etcd.internal.membership.MemberInventory;
-import io.operatorlib.etcd.internal.rollout.Rollout;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.spec.SpecCheck;
-import io.operatorlib.etcd.internal.tls.ClusterTls;
+import io.operatorlib.etcd.internal.restore.RestoreSteps;
+import io.operatorlib.etcd.internal.restore.SnapshotData;
+import io.operatorlib.etcd.internal.security.CertificateIssuer;
+import io.operatorlib.etcd.internal.security.UserSteps;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,7 +70,7 @@ public final class ClusterReconciler {
                 && next.reason() != Reason.OLD_OPERATOR
                 && next.reason() != Reason.OLD_MEMBERS;
         var report = new StatusReport(
-                seen, inventory, changes ? next.with(withSecrets(seen, inventory, next.plan())) : next);
+                seen, inventory, changes ? next.withPlan(withSecrets(seen, inventory, next.plan())) : next);
         if (next.reason() == Reason.OLD_OPERATOR) {
             return CoreOsOperator.beside(seen)
                     .flatMap(CoreOsOperator::until)
@@ -99,9 +110,11 @@ public final class ClusterReconciler {
         if (seen.spec().isPaused()) {
             var paused = NextSteps.waiting(
                     Plan.withoutStatus(), Reason.PAUSED, "spec.paused is true: the operator changes nothing");
-            return map.map(stored -> paused.with(BootstrapRecord.read(stored))).orElse(paused);
+            return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
+                    .orElse(paused);
         }
-        var bootstrap = new Bootstrap(seen, inventory, operatorImage);
+        var extensions = new Extensions(new SnapshotData(operatorImage), UpgradeSnapshot::new);
+        var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();
         }
@@ -114,10 +127,10 @@ public final class ClusterReconciler {
         }
         var membership = seen.externalState(Membership.class);
         if (membership instanceof ExternalState.Known<Membership> known) {
-            return new ServingCluster(seen, inventory, map.get(), record, known.value()).nextSteps();
+            return new ServingCluster(seen, inventory, map.get(), record, known.value(), extensions).nextSteps();
         }
         if (record.hibernating()) {
-            return new Hibernation(seen, inventory, record).nextSteps();
+            return new Hibernation(seen, inventory, record, extensions.initialData()).nextSteps();
         }
         var unknown = (ExternalState.Unknown<Membership>) membership;
         if (!record.hasFormed()) {
@@ -126,7 +139,7 @@ public final class ClusterReconciler {
         if (unknown.pending() || unknown.reason().equals(ClusterTls.NOT_READ)) {
             return NextSteps.waiting(Plan.withoutStatus(), Reason.ASKING, unknown.reason());
         }
-        return new UnreachableCluster(seen, inventory, record)
+        return new UnreachableCluster(seen, inventory, record, extensions)
                 .nextSteps(ClusterResources.plan(seen, record.formed().size()), unknown);
     }
 

@@ -4,22 +4,23 @@ import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.EtcdClusterStatus;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
-import io.operatorlib.etcd.internal.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.membership.MemberInventory;
-import io.operatorlib.etcd.internal.naming.Addresses;
-import io.operatorlib.etcd.internal.pods.PodView;
-import io.operatorlib.etcd.internal.rollout.Rollout;
-import io.operatorlib.etcd.internal.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.rollout.UpgradeSnapshot;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.spec.SpecCheck;
+import io.operatorlib.etcd.internal.backup.UpgradeSnapshot;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import io.operatorlib.etcd.internal.security.EncryptionReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -109,7 +110,7 @@ final class StatusReport {
         };
     }
 
-    private List<EtcdClusterStatus.MemberStatus> members() {
+    private List<ClusterStatus.MemberStatus> members() {
         Map<String, MemberState> states =
                 next.members().stream().collect(Collectors.toMap(Member::name, Member::state));
         Map<String, Membership.Member> listed = new HashMap<>();
@@ -121,19 +122,19 @@ final class StatusReport {
                 .toList();
     }
 
-    private EtcdClusterStatus.MemberStatus member(
+    private ClusterStatus.MemberStatus member(
             String name, Membership.@Nullable Member listed, @Nullable MemberState state) {
         String message = Optional.ofNullable(inventory.pods().get(name))
                 .flatMap(PodView::trouble)
-                .or(() -> Optional.ofNullable(listed).flatMap(Membership.Member::complaint))
+                .or(() -> Optional.ofNullable(listed).flatMap(Membership.Member::reportedErrors))
                 .orElse(null);
         if (listed == null) {
-            return new EtcdClusterStatus.MemberStatus(
+            return new ClusterStatus.MemberStatus(
                     name, null, membership.isPresent() ? "None" : "Unknown", "Unknown", null, message);
         }
         var serving = listed.health() instanceof Membership.Serving health ? health : null;
         boolean lost = state == MemberState.VOTER_LOST || state == MemberState.LEARNER_LOST;
-        return new EtcdClusterStatus.MemberStatus(
+        return new ClusterStatus.MemberStatus(
                 name,
                 Long.toHexString(listed.id()),
                 listed.learner() ? "Learner" : "Voter",

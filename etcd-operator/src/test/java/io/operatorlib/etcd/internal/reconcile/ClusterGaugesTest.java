@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
-import io.operatorlib.etcd.EtcdClusterStatus;
-import io.operatorlib.etcd.EtcdClusterStatus.MemberStatus;
-import io.operatorlib.etcd.internal.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -23,7 +22,7 @@ final class ClusterGaugesTest {
 
     @Test
     void gaugesShowTheStatusInNumbers() {
-        var status = new EtcdClusterStatus(
+        var status = new ClusterStatus(
                 "Degraded",
                 3,
                 1,
@@ -35,9 +34,12 @@ final class ClusterGaugesTest {
                         member("db-a", "Voter", "Serving", null),
                         member("db-b", "Voter", "Silent", null),
                         member("db-c", "Voter", "Silent", "CrashLoopBackOff"),
-                        member("db-d", "Learner", "Serving", null)));
+                        member("db-d", "Learner", "Serving", null)),
+                null,
+                null);
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
+                .containsEntry("etcd.cluster.size.desired {}", 3.0)
                 .containsEntry("etcd.cluster.size.wished {}", 3.0)
                 .containsEntry("etcd.cluster.paused {}", 0.0)
                 .containsEntry("etcd.cluster.members {health=Serving, role=Voter}", 1.0)
@@ -52,14 +54,15 @@ final class ClusterGaugesTest {
     @Test
     void withoutAStatusOnlyTheSpecIsShown() {
         assertThat(numbers(ClusterGauges.of(cluster(null))))
-                .hasSize(2)
+                .hasSize(3)
+                .containsEntry("etcd.cluster.size.desired {}", 3.0)
                 .containsEntry("etcd.cluster.size.wished {}", 3.0);
     }
 
     @Test
     void thePageDescribesEveryGauge() throws IOException {
         var page = Files.readString(Checkout.file("docs/etcd-operator/monitoring.md"));
-        var status = new EtcdClusterStatus("Running", 0, 0, null, null, null, null, List.of());
+        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null);
         for (Measure measure : ClusterGauges.of(cluster(status))) {
             assertThat(page).contains("| `" + measure.name().replace('.', '_') + "` |");
             measure.tags().keySet().forEach(tag -> assertThat(page).contains("`" + tag + "`"));
@@ -72,9 +75,9 @@ final class ClusterGaugesTest {
                         measure -> measure.name() + " " + new TreeMap<>(measure.tags()), Measure::value));
     }
 
-    private static Resource<ClusterSpec, ClusterStatus> cluster(@Nullable EtcdClusterStatus status) {
+    private static Resource<ClusterSpec, ClusterStatus> cluster(@Nullable ClusterStatus status) {
         var seen = new ClusterFixture("{'size':3,'version':'3.6.16'}").seen();
-        return new Resource<>(seen.meta(), seen.spec(), status == null ? null : ClusterStatus.of(status));
+        return new Resource<>(seen.meta(), seen.spec(), status);
     }
 
     private static MemberStatus member(String name, String role, String health, @Nullable String message) {

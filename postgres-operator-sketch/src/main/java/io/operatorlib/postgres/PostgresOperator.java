@@ -93,6 +93,8 @@ public final class PostgresOperator {
     private static List<Measure> measures(Resource<ClusterSpec, PostgresStatus> cluster) {
         var status = cluster.status();
         return List.of(
+                Measure.of("postgres.cluster.instances.desired", cluster.spec().instances()),
+                // the earlier name, which alerts may use
                 Measure.of("postgres.cluster.instances.wished", cluster.spec().instances()),
                 Measure.of("postgres.cluster.instances.ready", status == null ? 0 : status.ready()),
                 Measure.of("postgres.cluster.timeline", status == null ? 0 : status.timeline()));

@@ -90,6 +90,10 @@ abstract class EtcdContract extends EtcdFixture {
         // newer versions exit, because the only reachable member does not know the cluster version without a quorum
         nodes.forEach(node -> testbed.runs(node, 4));
         form(nodes);
+        // 3.4 exits too if that member has not stored the cluster version as committed, which it does with a later
+        // entry
+        awaitVersion(4, false);
+        assertThat(put(nodes.get(2), "before", "v")).isTrue();
         testbed.kill(nodes.get(2));
         testbed.await(SOON, "written by two", () -> put(nodes.get(0), "k", "v"));
         testbed.kill(nodes.get(0));

@@ -4,6 +4,7 @@ import static io.operatorlib.etcd.Etcd.CHANGE_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
@@ -70,6 +71,21 @@ abstract class EtcdFixture {
         var violation = Linearizability.violation(history.operations());
         assertThat(violation).isPresent();
         assertThat(violation.get().operation().key()).isEqualTo(register);
+    }
+
+    final ClusterVersion version() {
+        return testbed.etcd().version(clusterId, endpoints());
+    }
+
+    final void awaitVersion(int minor, boolean downgrading) {
+        var expected = new ClusterVersion(minor, downgrading);
+        testbed.await(SOON, "the version is " + expected, () -> {
+            try {
+                return version().equals(expected);
+            } catch (EtcdException e) {
+                return false; // the members do not agree yet
+            }
+        });
     }
 
     final List<Node> form(int size) {

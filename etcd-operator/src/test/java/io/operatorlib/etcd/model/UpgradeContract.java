@@ -4,7 +4,6 @@ import static io.operatorlib.etcd.Etcd.CHANGE_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.ClusterVersion;
-import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.model.EtcdTestbed.Node;
@@ -302,20 +301,5 @@ abstract class UpgradeContract extends EtcdFixture {
                                 .filter(node -> testbed.exitCode(node).equals(OptionalInt.of(2)))
                                 .count()
                         >= 2);
-    }
-
-    private ClusterVersion version() {
-        return testbed.etcd().version(clusterId, endpoints());
-    }
-
-    private void awaitVersion(int minor, boolean downgrading) {
-        var expected = new ClusterVersion(minor, downgrading);
-        testbed.await(SOON, "the version is " + expected, () -> {
-            try {
-                return version().equals(expected);
-            } catch (EtcdException e) {
-                return false; // the members do not agree yet
-            }
-        });
     }
 }

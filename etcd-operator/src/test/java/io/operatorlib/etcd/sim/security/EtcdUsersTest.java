@@ -2,8 +2,8 @@ package io.operatorlib.etcd.sim.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.EtcdAuth;
-import io.operatorlib.etcd.sim.CrashSample;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;

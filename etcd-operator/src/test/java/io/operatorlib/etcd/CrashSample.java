@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.sim;
+package io.operatorlib.etcd;
 
 import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;

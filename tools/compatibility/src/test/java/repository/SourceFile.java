@@ -87,7 +87,7 @@ final class SourceFile {
                         && method.getBody().getStatements().size() == 1) {
                     delegates.add(method);
                 }
-                return super.visitMethod(method, unused);
+                return super.visitMethod(method, null);
             }
         }.scan(unit, null);
         return delegates;

@@ -12,25 +12,26 @@
   <name>operator-lib parent</name>
   <description>Kubernetes operators in Java that can be trusted: a reconciler is a function from what is observed to a plan.</description>
 
+  <!-- in the order that keeps two cores busy: the longest modules as early as possible -->
   <modules>
     <module>operator-lib/bom</module>
     <module>tools/test-support</module>
     <module>operator-lib</module>
     <module>operator-lib-testing/apiserver</module>
-    <module>operator-lib/spring-boot-starter</module>
-    <module>operator-lib-testing/spring-boot-test</module>
     <module>operator-lib-testing/simulation</module>
     <module>operator-lib-testing/local-cluster</module>
-    <module>operator-lib-testing</module>
-    <module>operator-lib/engine-tests</module>
-    <module>operator-lib-testing/crash-test</module>
     <module>etcd-operator</module>
-    <module>etcd-operator/demo</module>
+    <module>operator-lib-testing</module>
     <module>postgres-operator-sketch</module>
+    <module>operator-lib/engine-tests</module>
+    <module>operator-lib/spring-boot-starter</module>
+    <module>operator-lib-testing/spring-boot-test</module>
     <module>operator-lib/archetype</module>
-    <module>tools/benchmarks</module>
-    <module>tools/compatibility</module>
     <module>docs</module>
+    <module>operator-lib-testing/crash-test</module>
+    <module>etcd-operator/demo</module>
+    <module>tools/compatibility</module>
+    <module>tools/benchmarks</module>
   </modules>
 
   <properties>

@@ -11,7 +11,6 @@
   <description>The reference operator: etcd clusters of real etcd, from one manifest.</description>
 
   <properties>
-    <test.jit.level>4</test.jit.level>
     <module.name>io.operatorlib.etcd</module.name>
   </properties>
 
@@ -101,9 +100,10 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
 
+    <!-- brings the whole test kit; with operator-lib-testing, the longest module would wait for the tests of that one -->
     <dependency>
       <groupId>io.operatorlib</groupId>
-      <artifactId>operator-lib-testing</artifactId>
+      <artifactId>operator-lib-local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
 

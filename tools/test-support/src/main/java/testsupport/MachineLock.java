@@ -17,7 +17,7 @@ import org.junit.platform.launcher.LauncherSessionListener;
  * and real servers miss their heartbeats when simulations use all cores. JUnit finds this class on the class path.
  */
 public final class MachineLock implements LauncherSessionListener {
-    /** The root POM sets it: {@code shared} for Surefire, {@code exclusive} for Failsafe. */
+    /** The root POM sets it: {@code shared} for Surefire, {@code exclusive} for Failsafe. {@code none} takes no lock. */
     private static final String MODE = "operatorlib.tests.lock";
 
     private FileChannel locked;
@@ -26,7 +26,7 @@ public final class MachineLock implements LauncherSessionListener {
     public void launcherSessionOpened(LauncherSession session) {
         // cleared, because a test may open a session of its own
         String mode = System.clearProperty(MODE);
-        if (mode == null) {
+        if (mode == null || mode.equals("none")) {
             return;
         }
         try {

@@ -29,7 +29,8 @@ public final class TestReports {
                     + "|^[a-z ]*class \\w+ extends \\w+Contract\\b");
 
     private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?abstract class ");
-    private static final Pattern USES_SAMPLES = Pattern.compile("\\bSamples\\.(size|LARGE)|\\bnew CrashSample\\(");
+    private static final Pattern USES_SAMPLES =
+            Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(");
 
     private final Path root;
     private final List<String> problems = new ArrayList<>();

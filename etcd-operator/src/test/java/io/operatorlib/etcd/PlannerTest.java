@@ -12,11 +12,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Checks the planner in every situation with up to five members, and in a million random ones with six to eight. */
+@Sampled
 final class PlannerTest {
     private static final int LARGEST_SIZE = 7;
-    private static final int RANDOM_STATES = Integer.getInteger("planner.random", 1_000_000);
+    private static final int RANDOM_STATES = Samples.size("planner.random", 100_000, 1_000_000);
     private static final MemberState[] STATES = MemberState.values();
 
     @Test
@@ -55,7 +58,7 @@ final class PlannerTest {
 
     @Test
     void thePlannerFinishesIfEverythingItWaitsForHappens() {
-        forEverySituation(4, (members, size) -> {
+        forEverySituation(Samples.size(3, 4), (members, size) -> {
             if (size > 0 || members.stream().anyMatch(member -> member.state().voter())) {
                 assertFinishes(members, size, true);
                 assertFinishes(members, size, false);

@@ -6,6 +6,7 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.OperatorContract;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -57,6 +58,8 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 10)).every(Samples.size(72, 12));
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 10))
+                .every(Samples.size(72, 12))
+                .over(Duration.ofMinutes(Samples.size(5, 30)));
     }
 }

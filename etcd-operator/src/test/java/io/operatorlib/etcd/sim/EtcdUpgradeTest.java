@@ -19,7 +19,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Changes of a running cluster on the model of etcd, which knows what happens to members that skip a minor version. */
 class EtcdUpgradeTest {
@@ -57,8 +60,13 @@ class EtcdUpgradeTest {
         });
     }
 
+    static List<Boolean> onVolumes() {
+        return Samples.everyNth(2, List.of(true, false));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
         for (int millis = 0; millis <= 2_800; millis += 400) {
             try (var sim = Sim.seeded(1)) {
@@ -104,7 +112,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void oneEditUpgradesAClusterThroughThreeMinorVersionsAndOneBack(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             cluster.version("3.7.3");
@@ -115,7 +124,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void anUpgradeWaitsForItsMembersOnlyAndAlwaysShowsItsProgress(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             for (int size : List.of(5, 3, 5, 3, 5, 3)) { // many actions that do not change the cluster version
@@ -137,7 +147,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void anOldPatchReleaseIsLeftByAllMembersBeforeTheNextMinorVersion(boolean persistent) {
         play(persistent, "3.5.16", cluster -> {
             cluster.version("3.6.16");
@@ -195,7 +206,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void anOptionReachesAllMembers(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("options", "{\"maxTxnOps\": 256}");
@@ -214,7 +226,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void anImageThatCannotBePulledCostsOneMemberUntilItIsCorrected(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("image", "\"nonexistent/etcd:v3.6.16\"");
@@ -226,7 +239,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void anImageWithAnotherReleaseReachesNoSecondMember(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.runtime().contains("mirror/etcd:v3.6.20", "3.6.11");

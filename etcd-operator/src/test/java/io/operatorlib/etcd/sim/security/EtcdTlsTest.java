@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Clusters with TLS on the model of etcd, in which members connect only where both speak the same. */
 class EtcdTlsTest {
@@ -36,8 +38,13 @@ class EtcdTlsTest {
         }
     }
 
+    static List<Boolean> onVolumes() {
+        return Samples.everyNth(2, List.of(true, false));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void aClusterWithTlsFormsHealsAndResizes(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             cluster.isChanged("--peer-cert-file");
@@ -53,7 +60,8 @@ class EtcdTlsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void aRunningClusterChangesToTlsAndBack(boolean persistent) {
         play(persistent, "null", cluster -> {
             var before = cluster.state().listed();
@@ -93,7 +101,8 @@ class EtcdTlsTest {
 
     /** Members with certificates from different authorities reach each other in plain text only. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Sampled
+    @MethodSource("onVolumes")
     void aClusterChangesFromIssuedCertificatesToNamedSecretsAndBack(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             var authority = Certificate.authority("ours", Instant.EPOCH, Duration.ofDays(36_500));

@@ -22,8 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Operators with bugs that need no fault, only edits; and their repaired twins. */
+@Sampled
 class EditBugsTest {
     private static final int SEEDS = 2;
     private static final int MOST_SEEDS = 60;
@@ -45,7 +48,7 @@ class EditBugsTest {
     }
 
     static List<Bug> afterAnyEdit() {
-        return List.of(
+        var bugs = List.of(
                 new Bug("keeps a disabled object", "unexpected: default/books-cache", (seen, repaired) -> {
                     var plan = withPage(seen, Status.NONE);
                     return seen.spec().cache()
@@ -71,12 +74,14 @@ class EditBugsTest {
                     var plan = withPage(seen, Status.NONE);
                     return (repaired || child(seen, "mail").isEmpty()) ? plan.apply(themed(seen, "mail")) : plan;
                 }));
+        return Samples.everyNth(2, bugs);
     }
 
     static List<Bug> afterAnOvertakingEdit() {
-        return List.of(
+        var bugs = List.of(
                 new Bug("marks the newer spec as rolled out", "books-page: data.theme", EditBugsTest::rollOut),
                 new Bug("cleans up by the newer spec", "unexpected: default/books-draft-", EditBugsTest::viaDraft));
+        return Samples.everyNth(2, bugs);
     }
 
     /** Writes the page, and then records the theme as done: that of the spec, which may have changed in between. */

@@ -128,15 +128,11 @@
             </java>
           </configuration>
         </plugin>
-        <!-- This test of the frozen program starts processes, and cannot be renamed. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <excludes>
-              <exclude>**/CacheOnMachineTest.java</exclude>
-              <exclude>**/*$*</exclude>
-            </excludes>
+            <excludesFile>excluded-tests.txt</excludesFile>
           </configuration>
         </plugin>
       </plugins>

@@ -106,9 +106,16 @@ public final class TestReports {
                                             name,
                                             test.getAttribute("name"),
                                             outcome.getTagName(),
-                                            outcome.getAttribute("message"))),
+                                            reason(outcome))),
                             () -> passed++);
         }
+    }
+
+    /** A skipped test has its reason only in the first line of a stack trace. */
+    private static String reason(Element outcome) {
+        return outcome.hasAttribute("message")
+                ? outcome.getAttribute("message")
+                : outcome.getTextContent().lines().findFirst().orElse("");
     }
 
     private static Element parse(Path report) {

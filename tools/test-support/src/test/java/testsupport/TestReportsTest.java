@@ -45,7 +45,7 @@ class TestReportsTest {
     @Test
     void aSkippedTestIsNamedWithItsReason() throws IOException {
         source("OneIT", "");
-        report("failsafe", "OneIT", PASSED + "<testcase name='restores'><skipped message='needs etcd'/></testcase>");
+        report("failsafe", "OneIT", PASSED + "<testcase name='restores'><skipped>needs etcd\n at p</skipped></testcase>");
 
         assertThat(problems()).containsExactly("p.OneIT#restores: skipped: needs etcd");
     }

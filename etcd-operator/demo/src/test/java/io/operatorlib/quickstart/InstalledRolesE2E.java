@@ -63,7 +63,7 @@ class InstalledRolesE2E {
 
             InstalledRoles.assertNoneRefused(use);
             assertThat(InstalledRoles.unused(use))
-                    .as("not needed here; RealClusterIT sees these at work")
+                    .as("not needed here; RealClusterNightly sees these at work")
                     .containsExactlyInAnyOrderElementsOf(NOT_NEEDED);
         }
     }

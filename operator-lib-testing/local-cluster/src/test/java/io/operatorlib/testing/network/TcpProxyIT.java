@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
-class TcpProxyTest {
+class TcpProxyIT {
     private static final InetSocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private TcpProxy proxy;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What a proxy does to requests and watches, as a client of the API server sees it. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
-class ApiProxyTest {
+class ApiProxyIT {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -56,7 +56,7 @@ class ApiProxyTest {
     private ApiProxy proxy;
     private KubeApi client;
 
-    ApiProxyTest(@TempDir Path folder) {
+    ApiProxyIT(@TempDir Path folder) {
         this.folder = folder;
     }
 

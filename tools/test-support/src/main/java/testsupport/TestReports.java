@@ -102,11 +102,7 @@ public final class TestReports {
                     .findFirst()
                     .ifPresentOrElse(
                             outcome -> problems.add("%s#%s: %s: %s"
-                                    .formatted(
-                                            name,
-                                            test.getAttribute("name"),
-                                            outcome.getTagName(),
-                                            reason(outcome))),
+                                    .formatted(name, test.getAttribute("name"), outcome.getTagName(), reason(outcome))),
                             () -> passed++);
         }
     }

@@ -45,7 +45,10 @@ class TestReportsTest {
     @Test
     void aSkippedTestIsNamedWithItsReason() throws IOException {
         source("OneIT", "");
-        report("failsafe", "OneIT", PASSED + "<testcase name='restores'><skipped>needs etcd\n at p</skipped></testcase>");
+        report(
+                "failsafe",
+                "OneIT",
+                PASSED + "<testcase name='restores'><skipped>needs etcd\n at p</skipped></testcase>");
 
         assertThat(problems()).containsExactly("p.OneIT#restores: skipped: needs etcd");
     }

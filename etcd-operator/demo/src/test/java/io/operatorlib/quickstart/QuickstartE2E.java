@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Prerequisites;
 
 /** The program behind {@code ./quickstart}, from its first line to its last process. */
@@ -53,10 +55,14 @@ class QuickstartE2E {
         }
     }
 
-    @Test
-    void withKeepTheClusterStaysUntilCtrlC(@TempDir Path folder) throws Exception {
-        try (var run = new Run(folder, "--keep", "--install-only")) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withKeepTheClusterStaysUntilCtrlC(boolean installOnly, @TempDir Path folder) throws Exception {
+        try (var run = installOnly ? new Run(folder, "--keep", "--install-only") : new Run(folder, "--keep")) {
             run.await("The cluster stays up");
+            if (!installOnly) {
+                run.assertNoWriteLost();
+            }
             var kubeconfig = run.await("export KUBECONFIG=").replaceFirst(".*KUBECONFIG=", "");
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(Path.of(kubeconfig)));
             assertThat(admin.healthyVoters("db")).hasSize(3);

@@ -186,8 +186,6 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <!-- Java has no such mechanism, so each start of a process fails, with this value in the message -->
-              <jdk.lang.Process.launchMechanism>NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E</jdk.lang.Process.launchMechanism>
               <operatorlib.tests.lock>shared</operatorlib.tests.lock>
             </systemPropertyVariables>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
@@ -348,6 +346,30 @@
                 <reportNameSuffix>large</reportNameSuffix>
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
+    <!-- Keeps processes out of the classes named *Test. Only on Java 17: on 25, System.getenv would fail too. -->
+    <profile>
+      <id>no-processes</id>
+      <activation>
+        <jdk>[17,18)</jdk>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <!-- Java has no such mechanism, so each start of a process fails, with this value in the message -->
+                  <jdk.lang.Process.launchMechanism>NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E</jdk.lang.Process.launchMechanism>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

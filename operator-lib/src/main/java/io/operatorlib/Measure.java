@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  */
 public record Measure(String name, double value, Map<String, String> tags) {
     public Measure {
-        tags = Map.copyOf(tags);
+        tags = Collections.unmodifiableMap(new TreeMap<>(tags));
     }
 
     /** A value without further tags. */

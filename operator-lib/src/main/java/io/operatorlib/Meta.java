@@ -1,5 +1,7 @@
 package io.operatorlib;
 
+import java.util.TreeMap;
+import java.util.Collections;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The part of an object's metadata that reconcilers use. Read-only: the engine writes metadata by patches of its own.
  *
  * @param generation counts the changes of the spec
+ * @param labels sorted by key, like the annotations
  * @param deletionTimestamp when the grace period of the deletion ends; null if the object is not being deleted
  */
 public record Meta(
@@ -26,10 +29,15 @@ public record Meta(
         @Nullable Instant deletionTimestamp) {
 
     public Meta {
-        labels = Map.copyOf(labels);
-        annotations = Map.copyOf(annotations);
+        labels = sorted(labels);
+        annotations = sorted(annotations);
         owners = List.copyOf(owners);
         finalizers = List.copyOf(finalizers);
+    }
+
+    // Map.copyOf has another order in each JVM
+    private static Map<String, String> sorted(Map<String, String> map) {
+        return map.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(map));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.operatorlib.conversion;
 
+import io.operatorlib.internal.json.StableOrder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -56,7 +57,7 @@ final class Trees {
     static JsonObject object(Map<?, ?> map) {
         var object = new JsonObject();
         map.forEach((name, value) -> object.add(String.valueOf(name), json(value)));
-        return object;
+        return StableOrder.of(map, object).getAsJsonObject();
     }
 
     private static JsonElement json(@Nullable Object value) {

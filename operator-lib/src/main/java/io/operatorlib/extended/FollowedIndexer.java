@@ -1,5 +1,7 @@
 package io.operatorlib.extended;
 
+import java.util.TreeMap;
+import java.util.Collections;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.informer.cache.Caches;
 import io.kubernetes.client.informer.cache.Indexer;
@@ -115,7 +117,7 @@ final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
 
     @Override
     public Map<String, Function<K, List<String>>> getIndexers() {
-        return Map.copyOf(indexers);
+        return Collections.unmodifiableMap(new TreeMap<>(indexers));
     }
 
     @Override

@@ -69,6 +69,11 @@ final class Adapters {
                 : value instanceof Map<?, ?> map && map.isEmpty();
     }
 
+    /** Tells whether an adapter is the one by which Gson reads and writes the fields of any class. */
+    static boolean reflective(TypeAdapter<?> adapter) {
+        return adapter.getClass().getName().contains(".ReflectiveTypeAdapterFactory");
+    }
+
     static String micros(OffsetDateTime time) {
         return time.withOffsetSameInstant(ZoneOffset.UTC).format(MICROS);
     }

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.json;
 
+import java.util.function.Supplier;
+import com.google.common.base.Suppliers;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
@@ -36,16 +38,17 @@ import org.jspecify.annotations.Nullable;
  * and Immutables values, whose Gson factories are found as services.
  *
  * <p>Reading ignores unknown fields at every level. The adapters of client-java do not, so none of them is used.
- * Writing omits nulls and empty collections, so that a server-side apply neither owns nor clears fields that the author
- * did not set. Empty objects such as {@code emptyDir: {}} are kept. Thread-safe.
+ * Writing omits nulls. It omits an empty collection only where an absent one means the same: see {@link RecordAdapters}
+ * and {@link ModelAdapters}. Thread-safe.
  */
 public final class Codec {
     /** A codec inspects each type once, by reflection. Sharing it saves that work for each further engine and schema. */
     public static final Codec SHARED = new Codec();
 
-    private final Gson gson;
+    private final Gson gson = gson(false);
+    private final Supplier<Gson> patches = Suppliers.memoize(() -> gson(true));
 
-    public Codec() {
+    private static Gson gson(boolean forPatches) {
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
                 .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
@@ -60,17 +63,18 @@ public final class Codec {
                                 time -> Adapters.micros(time.atOffset(ZoneOffset.UTC))))
                 .registerTypeAdapter(LocalDate.class, Adapters.text(LocalDate::parse, LocalDate::toString))
                 .registerTypeAdapter(Duration.class, Adapters.text(Durations::parse, Durations::format))
+                .registerTypeAdapterFactory(new ModelAdapters())
                 .registerTypeAdapterFactory(new ContainerAdapters())
                 .registerTypeAdapterFactory(Adapters.enums())
                 .registerTypeAdapterFactory(new UnionAdapters())
-                .registerTypeAdapterFactory(new RecordAdapters())
+                .registerTypeAdapterFactory(new RecordAdapters(forPatches))
                 .registerTypeAdapter(
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
                         Adapters.passedOver());
         ServiceLoader.load(TypeAdapterFactory.class, Codec.class.getClassLoader())
                 .forEach(builder::registerTypeAdapterFactory);
-        this.gson = builder.create();
+        return builder.create();
     }
 
     /**
@@ -195,7 +199,7 @@ public final class Codec {
         return text.isEmpty() ? null : Times.parse(text).toInstant();
     }
 
-    /** Writes a value as a tree, without nulls and empty collections. */
+    /** Writes a value as a tree. */
     public JsonElement encode(Object value) {
         return gson.toJsonTree(value);
     }
@@ -224,7 +228,7 @@ public final class Codec {
     public Optional<Predicate<String>> membersRead(Type type) {
         TypeAdapter<?> adapter = gson.getAdapter(TypeToken.get(type));
         // Gson's own adapter needs a class that it can instantiate
-        if (adapter.getClass().getName().contains(".ReflectiveTypeAdapterFactory")) {
+        if (Adapters.reflective(adapter)) {
             return Optional.empty();
         }
         return Optional.of(MemberProbe.answers(adapter) ? name -> MemberProbe.reads(adapter, name) : anything -> true);
@@ -237,24 +241,29 @@ public final class Codec {
 
     /** Writes a merge patch. It keeps nulls, which remove a member, and empty collections, which clear one. */
     public JsonObject encodePatch(Map<String, ?> patch) {
-        return encodeVerbatim(patch).getAsJsonObject();
+        return encodeVerbatim(patch, patches.get()).getAsJsonObject();
     }
 
-    private JsonElement encodeVerbatim(@Nullable Object value) {
+    /** Writes the fields of an object without a class, with their nulls and empty collections. */
+    public JsonObject encodeUntyped(Map<String, ?> fields) {
+        return encodeVerbatim(fields, gson).getAsJsonObject();
+    }
+
+    private static JsonElement encodeVerbatim(@Nullable Object value, Gson typed) {
         if (value == null) {
             return JsonNull.INSTANCE;
         }
         if (value instanceof Map<?, ?> map) {
             var object = new JsonObject();
-            map.forEach((name, inner) -> object.add(String.valueOf(name), encodeVerbatim(inner)));
-            return object;
+            map.forEach((name, inner) -> object.add(String.valueOf(name), encodeVerbatim(inner, typed)));
+            return StableOrder.of(map, object);
         }
         if (value instanceof Collection<?> collection) {
             var array = new JsonArray();
-            collection.forEach(inner -> array.add(encodeVerbatim(inner)));
-            return array;
+            collection.forEach(inner -> array.add(encodeVerbatim(inner, typed)));
+            return StableOrder.of(collection, array);
         }
-        return value instanceof JsonElement json ? json : encode(value);
+        return value instanceof JsonElement json ? json : typed.toJsonTree(value);
     }
 
     /** The JSON strings of an enum's constants. */

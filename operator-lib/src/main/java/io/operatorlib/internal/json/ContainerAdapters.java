@@ -18,7 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists, sets and maps. Empty ones are omitted.
+ * Lists, sets and maps. They are written in a {@link StableOrder}. Empty ones are written, too: only the object that has
+ * one as a member knows whether it may be left out.
  *
  * <p>Gson writes a value in a container by its own class. That would lose which variant of a sealed interface it is, so
  * such values are written here by their declared type. Gson writes the keys of a map by {@code toString}, and reads them
@@ -34,10 +35,11 @@ final class ContainerAdapters implements TypeAdapterFactory {
             return null;
         }
         if (map && type.getType() instanceof ParameterizedType generic && ofTwo(generic)) {
-            return new OmittingEmpty<>(keyed(gson, type, generic));
+            return new InStableOrder<>(gson, keyed(gson, type, generic));
         }
         TypeAdapter<T> delegate = gson.getDelegateAdapter(this, type);
-        return new OmittingEmpty<>(
+        return new InStableOrder<>(
+                gson,
                 !map && type.getType() instanceof ParameterizedType generic && ofUnions(generic)
                         ? elementwise(gson, delegate, generic.getActualTypeArguments()[0])
                         : delegate);
@@ -75,10 +77,12 @@ final class ContainerAdapters implements TypeAdapterFactory {
         return (TypeAdapter<T>) new CollectionAdapter((TypeAdapter<Collection<Object>>) delegate, elements);
     }
 
-    private static final class OmittingEmpty<T> extends TypeAdapter<T> {
+    private static final class InStableOrder<T> extends TypeAdapter<T> {
+        private final Gson gson;
         private final TypeAdapter<T> delegate;
 
-        OmittingEmpty(TypeAdapter<T> delegate) {
+        InStableOrder(Gson gson, TypeAdapter<T> delegate) {
+            this.gson = gson;
             this.delegate = delegate;
         }
 
@@ -89,8 +93,10 @@ final class ContainerAdapters implements TypeAdapterFactory {
 
         @Override
         public void write(JsonWriter out, T value) throws IOException {
-            if (value == null || Adapters.emptyCollection(value)) {
+            if (value == null) {
                 out.nullValue();
+            } else if (StableOrder.lacking(value)) {
+                gson.toJson(StableOrder.sorted(delegate.toJsonTree(value)), out);
             } else {
                 delegate.write(out, value);
             }

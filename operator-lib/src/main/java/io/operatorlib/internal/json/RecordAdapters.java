@@ -23,8 +23,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes records. Unlike Gson's adapter, it never reads an absent member as null or 0. It throws with the
  * path of the member, unless the component is nullable, is a collection, or has a Kotlin default.
+ *
+ * <p>An empty collection is left out only if it is read back as empty, and never in a patch, where an absent member
+ * stays as it is.
  */
 final class RecordAdapters implements TypeAdapterFactory {
+    private final boolean forPatches;
+
+    RecordAdapters(boolean forPatches) {
+        this.forPatches = forPatches;
+    }
 
     @Override
     @SuppressWarnings("unchecked") // the adapter of a record creates values of that record
@@ -80,7 +88,7 @@ final class RecordAdapters implements TypeAdapterFactory {
         }
     }
 
-    private static final class RecordAdapter extends TypeAdapter<@Nullable Object> {
+    private final class RecordAdapter extends TypeAdapter<@Nullable Object> {
         private final Constructor<?> constructor;
         private final boolean hasDefaults;
         private final List<Member> members;
@@ -154,14 +162,10 @@ final class RecordAdapters implements TypeAdapterFactory {
             for (Member member : members) {
                 out.name(member.component().name());
                 Object inner = read(member, value);
-                if (inner != null && !Adapters.emptyCollection(inner)) {
-                    member.adapter().write(out, inner);
-                } else if (inner == null || !member.hasDefault()) {
+                if (inner == null || (!forPatches && member.component().omits(inner))) {
                     out.nullValue();
-                } else if (inner instanceof Map) { // if it were left out, it would be read as the default
-                    out.beginObject().endObject();
                 } else {
-                    out.beginArray().endArray();
+                    member.adapter().write(out, inner);
                 }
             }
             out.endObject();

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.json;
 
+import io.operatorlib.crd.Default;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.annotations.SerializedName;
 import java.lang.annotation.Annotation;
@@ -51,6 +52,13 @@ public record RecordShape(Class<?> type, List<Component> components) {
         /** What the member can be annotated on. */
         public AnnotatedElement annotations() {
             return accessor;
+        }
+
+        /** Tells whether an absent member means the same as this value. */
+        boolean omits(Object value) {
+            return absence == Absence.EMPTY
+                    && Adapters.emptyCollection(value)
+                    && !accessor.isAnnotationPresent(Default.class);
         }
 
         public Class<?> raw() {

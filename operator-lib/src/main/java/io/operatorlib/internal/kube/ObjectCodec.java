@@ -29,7 +29,7 @@ public final class ObjectCodec {
 
     /** A new object without a class of its own. */
     public static DynamicKubernetesObject untyped(UntypedKind kind, V1ObjectMeta metadata, Map<String, ?> fields) {
-        JsonObject json = Codec.SHARED.encodePatch(fields);
+        JsonObject json = Codec.SHARED.encodeUntyped(fields);
         json.addProperty("apiVersion", kind.apiVersion());
         json.addProperty("kind", kind.kind());
         json.add("metadata", Codec.SHARED.encode(metadata));

@@ -130,13 +130,19 @@ record Attributes(List<SchemaProperty> properties, List<String> computed) {
                 TypeToken.of(type).resolveType(accessor.getGenericReturnType()).getType();
         Type value = plain(declared);
         var byDefault = accessor.isDefault()
-                ? valueOf(TypeToken.of(type).getRawType(), accessor, attributes).map(it -> codec.encode(it, value))
+                ? valueOf(TypeToken.of(type).getRawType(), accessor, attributes)
+.filter(it -> !empty(it))
+.map(it -> codec.encode(it, value))
                 : Optional.<JsonElement>empty();
         boolean required = Modifier.isAbstract(accessor.getModifiers())
                 && !mayBeAbsent(accessor)
                 && !accessor.isAnnotationPresent(Default.class);
-        // an empty collection is encoded as null: the attribute is empty without a default, too
-        return new SchemaProperty(name, value, accessor, required, byDefault.filter(it -> !it.isJsonNull()));
+        return new SchemaProperty(name, value, accessor, required, byDefault);
+    }
+
+    // such an attribute is empty without a default in the schema, too
+    private static boolean empty(Object value) {
+        return value instanceof Collection<?> items ? items.isEmpty() : value instanceof Map<?, ?> map && map.isEmpty();
     }
 
     private static Type plain(Type declared) {

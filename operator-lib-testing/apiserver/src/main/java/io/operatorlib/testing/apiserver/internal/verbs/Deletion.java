@@ -88,7 +88,7 @@ final class Deletion {
             }
             boolean orphan = body.get("orphanDependents") instanceof JsonPrimitive p && p.getAsBoolean();
             if (policy.isEmpty()) {
-                return orphan ? "Orphan" : "";
+                return orphan ? "Orphan" : body.has("orphanDependents") ? "Background" : "";
             }
             if (!List.of("Foreground", "Background", "Orphan").contains(policy)) {
                 throw ApiError.invalid(
@@ -179,7 +179,7 @@ final class Deletion {
             return new Result(old.json(kind), false, false);
         }
         JsonObject next = grace.object();
-        List<String> finalizers = finalizers(next, options);
+        List<String> finalizers = finalizers(kind, next, options);
         next = Meta.finalizers(next).equals(finalizers)
                 ? next
                 : Meta.with(next, "finalizers", finalizers.isEmpty() ? null : Json.arrayOf(finalizers));
@@ -330,10 +330,12 @@ final class Deletion {
     }
 
     /** The finalizers after the propagation policy was applied. */
-    private static List<String> finalizers(JsonObject object, DeleteOptions options) {
+    private static List<String> finalizers(ServedKind kind, JsonObject object, DeleteOptions options) {
         List<String> present = Meta.finalizers(object);
         String policy = options.propagation();
-        boolean orphan = policy.isEmpty() ? present.contains(ORPHAN) : policy.equals("Orphan");
+        boolean orphan = policy.isEmpty()
+                ? present.contains(ORPHAN) || (orphansByDefault(kind) && !present.contains(FOREGROUND))
+                : policy.equals("Orphan");
         boolean foreground = policy.isEmpty() ? present.contains(FOREGROUND) : policy.equals("Foreground");
         var wanted = new ArrayList<>(present);
         if (!orphan) {
@@ -349,6 +351,11 @@ final class Deletion {
             wanted.add(FOREGROUND);
         }
         return wanted;
+    }
+
+    /** Kubernetes keeps this default for the kinds that had it before there was a garbage collector. */
+    private static boolean orphansByDefault(ServedKind kind) {
+        return !kind.custom() && (kind.kind().equals("Job") || kind.kind().equals("ReplicationController"));
     }
 
     Reply deleteAll(Call call, ServedKind kind) {

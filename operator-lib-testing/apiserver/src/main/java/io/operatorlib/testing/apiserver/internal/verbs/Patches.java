@@ -158,11 +158,9 @@ final class Patches {
                     "uid mismatch: the provided object specified uid " + Meta.uid(configuration)
                             + ", and no existing object was found");
         }
-        String version = Meta.resourceVersion(configuration);
-        if (!version.isEmpty() && !version.equals("0")) {
-            throw ApiError.notFound(kind.group(), kind.plural(), call.name());
-        }
-        JsonObject object = merged(kind, new JsonObject(), configuration, writer, options);
+        // a version is a precondition only for an object that exists
+        JsonObject unversioned = Meta.with(configuration, "resourceVersion", (JsonElement) null);
+        JsonObject object = merged(kind, new JsonObject(), unversioned, writer, options);
         return writes.create(kind, call.namespace(), object, options, writer);
     }
 }

@@ -63,9 +63,10 @@ final class Writes {
 
     /** Creates an object that was parsed from a request. */
     Reply create(ServedKind kind, String namespace, JsonObject sent, Options options, Ownership.Writer writer) {
-        JsonObject complete =
-                admission.mutated(kind.rules().defaulted(inNamespace(kind, sent, namespace)), new JsonObject());
-        JsonObject placed = ownership.track(kind, new JsonObject(), complete, writer);
+        JsonObject complete = kind.rules().defaulted(inNamespace(kind, sent, namespace));
+        // the writer does not own what a webhook adds
+        JsonObject placed =
+                admission.mutated(ownership.track(kind, new JsonObject(), complete, writer), new JsonObject());
         boolean generate = Meta.name(placed).isEmpty()
                 && !Json.string(Meta.of(placed), "generateName").isEmpty();
         for (int attempt = 1; ; attempt++) {
@@ -177,8 +178,8 @@ final class Writes {
         if (put) {
             checkUid(kind, before, wanted);
         }
-        JsonObject complete = admission.mutated(kind.rules().defaulted(Meta.kept(wanted, before)), before);
-        JsonObject owned = ownership.track(kind, before, complete, writer);
+        JsonObject complete = kind.rules().defaulted(Meta.kept(wanted, before));
+        JsonObject owned = admission.mutated(ownership.track(kind, before, complete, writer), before);
         JsonObject next = strategies.updated(kind, call.subresource(), owned, before);
         List<Cause> causes = switch (call.subresource()) {
             case "status" -> kind.rules().updateStatus(next, before);

@@ -12,4 +12,7 @@ public interface Projection {
     static Projection whole() {
         return object -> object;
     }
+
+    /** Keeps the whole object, and also which field managers have written its status. */
+    Projection WITH_STATUS_MANAGERS = object -> object;
 }

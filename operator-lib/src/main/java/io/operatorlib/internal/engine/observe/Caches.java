@@ -35,7 +35,7 @@ public final class Caches {
     private volatile Map<WatchSelector, KindCache> caches = Map.of();
 
     private static final class Followers {
-        private final Projection projection;
+        private Projection projection;
         private final List<ChangeHandler> handlers = new ArrayList<>();
         private final List<Runnable> servedHandlers = new ArrayList<>();
         private boolean required;
@@ -62,6 +62,7 @@ public final class Caches {
         Followers all = followers(WatchSelector.whole(kind), Projection.whole());
         all.handlers.add(handler);
         all.required = true;
+        all.projection = Projection.WITH_STATUS_MANAGERS;
     }
 
     /**

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The input of a {@link Reconciler}: one resource, the objects that it owns and watches, the state of external systems,
- * and the outcome of the last plan. A snapshot: no child in it is older than the operator's own last write of it.
+ * and the outcome of the last plan. A snapshot: no object in it is older than the operator's last write of it, even if a
+ * former leader or process made that write.
  *
  * <pre>{@code
  * boolean deployed = seen.owned(V1Deployment.class, seen.meta().name() + "-web").isPresent();
@@ -183,7 +184,8 @@ public final class Observed<S, T> {
 
     /**
      * Tells whether the API server serves a kind that the controller owns or watches. It does not while the CRD of the
-     * kind is not installed. The resource is reconciled again when that changes.
+     * kind is not installed. The resource is reconciled again when that changes. While requests fail, this is the last
+     * answer of the API server.
      */
     public boolean served(ObjectKind<?> type) {
         return !notServed.contains(KindRef.of(type));

@@ -147,7 +147,7 @@ abstract class OperatorParts {
                 new CrdRegistration(crds(), name(), policy(), preparation),
                 environment);
         return by == null
-                ? engines.get().start().lead(Leadership.uncontested())
+                ? engines.get().lead(Leadership.uncontested()).start()
                 : new ElectedEngine(by, engines, environment);
     }
 

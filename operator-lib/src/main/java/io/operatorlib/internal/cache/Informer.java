@@ -89,6 +89,7 @@ public final class Informer {
     private final Scheduler scheduler;
     private final ListQuery query;
     private final Store store;
+    private final Relists relists = new Relists();
     private final Retries retries;
     private final Scheduler.Gate progress; // opens after each list, and at the stop
     private final AtomicInteger lists = new AtomicInteger();
@@ -96,7 +97,6 @@ public final class Informer {
     private Optional<Runnable> servedChanged = Optional.empty(); // present if the kind may be missing
     private volatile boolean synced;
     private volatile boolean stopped;
-    private volatile boolean relist;
     private volatile Scheduler.@Nullable Task task;
 
     // used only by the informer's thread
@@ -122,7 +122,7 @@ public final class Informer {
         this.scheduler = scheduler;
         this.query = query;
         this.store = new Store(query.kind().toString(), projection, handlers);
-        this.retries = new Retries(scheduler, query);
+        this.retries = new Retries(scheduler, query, relists);
         this.progress = scheduler.gate();
     }
 
@@ -163,20 +163,32 @@ public final class Informer {
     }
 
     /**
-     * Lists all objects again, and waits for that. After a change of the CRD the API server sends the same version of an
-     * object with other fields.
+     * Has all objects listed again, and returns immediately.
      *
-     * @return whether they were listed in time
+     * @return the number of the request, for {@link #awaitRelisted}
      */
-    public boolean relist(Duration atMost) throws InterruptedException {
-        int before = lists.get();
-        relist = true;
+    public long relist() {
+        long request = relists.request();
+        retries.wake();
+        closeWatch();
+        return request;
+    }
+
+    /**
+     * Waits until the store contains every write that had ended before a call of {@link #relist}, and the handlers have run.
+     *
+     * @return whether that happened in time
+     */
+    public boolean awaitRelisted(long request, Duration atMost) throws InterruptedException {
+        await(() -> relists.fulfilled(request), atMost);
+        return relists.fulfilled(request);
+    }
+
+    private void closeWatch() {
         ApiWatch watch = open.get();
         if (watch != null) {
             watch.close();
         }
-        await(() -> lists.get() != before, atMost);
-        return stopped || lists.get() != before;
     }
 
     /** Starts the informer in its own thread. Called once. */
@@ -191,10 +203,7 @@ public final class Informer {
     public void stop() {
         stopped = true;
         retries.stop();
-        ApiWatch watch = open.get();
-        if (watch != null) {
-            watch.close();
-        }
+        closeWatch();
         Scheduler.Task running = task;
         if (running != null) {
             running.interrupt();
@@ -229,13 +238,12 @@ public final class Informer {
         InformerState state = new InformerState.Listing();
         try {
             while (!stopped) {
-                if (relist) {
-                    relist = false;
-                    state = new InformerState.Listing();
+                if (state instanceof InformerState.Watching watching && !relists.waiting()) {
+                    state = watch(watching);
+                } else {
+                    relists.listBegins();
+                    state = streamed ? begin() : page();
                 }
-                state = state instanceof InformerState.Watching watching
-                        ? watch(watching)
-                        : streamed ? begin() : page();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -250,7 +258,7 @@ public final class Informer {
         @Nullable WatchStream stream = null;
         try (ApiWatch watch = client.watchAll(query, asked)) {
             open.set(watch);
-            while (!stopped && initial.takes(watch.next(LONGEST_SILENCE))) {
+            while (continues() && initial.takes(watch.next(LONGEST_SILENCE))) {
                 retries.reset();
             }
             if (initial.complete()) {
@@ -279,6 +287,9 @@ public final class Informer {
     }
 
     private InformerState incomplete(InitialEvents initial) throws InterruptedException {
+        if (relists.waiting()) {
+            return new InformerState.Listing();
+        }
         if (countEmptyStream() || initial.silent()) {
             emptyStreams = 0;
             streamed = false;
@@ -351,6 +362,7 @@ public final class Informer {
 
     private void markSynced() {
         synced = true;
+        relists.listEnded();
         progress.open();
     }
 
@@ -384,9 +396,13 @@ public final class Informer {
 
     private void follow(ApiWatch watch, WatchStream stream) throws InterruptedException {
         retries.succeeded();
-        while (!stopped && stream.takes(watch.next(LONGEST_SILENCE))) {
+        while (continues() && stream.takes(watch.next(LONGEST_SILENCE))) {
             retries.reset();
         }
+    }
+
+    private boolean continues() {
+        return !stopped && !relists.waiting();
     }
 
     private Duration since(long nanoTime) {
@@ -394,7 +410,7 @@ public final class Informer {
     }
 
     private InformerState ended(WatchStream stream, Duration lived, Duration asked) throws InterruptedException {
-        if (relist) {
+        if (relists.waiting()) {
             return new InformerState.Listing();
         }
         boolean lasted = lived.compareTo(SHORT_STREAM) >= 0;

@@ -7,8 +7,8 @@ package io.operatorlib.internal.cache;
  * @param synced whether its store has been filled once
  * @param failures the number of failures since the last success
  * @param problem the last failure, for people; empty if there is none
- * @param absent whether the API server does not serve the kind
- * @param since the scheduler's {@code nanoTime} when it was last healthy, or was created
+ * @param absent whether the API server does not serve the kind, by its last answer
+ * @param since the scheduler's {@code nanoTime} when its failures began, or when it was created
  */
 public record InformerHealth(String what, boolean synced, int failures, String problem, boolean absent, long since) {
     public boolean healthy() {

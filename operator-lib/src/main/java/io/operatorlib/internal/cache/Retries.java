@@ -12,7 +12,8 @@ import org.slf4j.event.Level;
 
 /**
  * The pauses after failures of an informer, and its health. Pauses grow and have jitter, and are never shorter than the
- * server asks for. Only the informer's thread calls this class; any thread may read {@link #health()}.
+ * server asks for. Only the informer's thread calls this class; any thread may call {@link #health()} and
+ * {@link #wake()}.
  */
 final class Retries {
     /** Short, so that the informer continues soon after a brief outage of the API server. */
@@ -30,14 +31,18 @@ final class Retries {
 
     private final Scheduler scheduler;
     private final ListQuery query;
+    private final Relists relists;
+    private final Scheduler.Gate woken;
     private int failures;
     private boolean synced;
     private volatile boolean stopped;
     private volatile InformerHealth health;
 
-    Retries(Scheduler scheduler, ListQuery query) {
+    Retries(Scheduler scheduler, ListQuery query, Relists relists) {
         this.scheduler = scheduler;
         this.query = query;
+        this.relists = relists;
+        this.woken = scheduler.gate();
         this.health = new InformerHealth(query.kind().toString(), false, 0, "", false, scheduler.nanoTime());
     }
 
@@ -62,8 +67,9 @@ final class Retries {
     void absent() {
         synced = true;
         failures = 0;
-        if (!health.absent()) {
-            health = new InformerHealth(query.kind().toString(), true, 0, "", true, scheduler.nanoTime());
+        boolean known = health.absent();
+        health = new InformerHealth(query.kind().toString(), true, 0, "", true, scheduler.nanoTime());
+        if (!known) {
             LOG.warn(
                     "a kind is not served: install its CRD kind=\"{}\"",
                     query.kind().title());
@@ -100,8 +106,9 @@ final class Retries {
         }
         Duration own = next();
         Duration wait = own.compareTo(atLeast) < 0 ? atLeast.plus(own) : own;
-        health =
-                new InformerHealth(query.kind().toString(), synced, failures, verb + ": " + why, false, health.since());
+        long since = health.healthy() ? scheduler.nanoTime() : health.since();
+        // a failure tells nothing about whether the kind is served
+        health = new InformerHealth(query.kind().toString(), synced, failures, verb + ": " + why, health.absent(), since);
         // the API server asks the first client of a new CRD to wait while it fills its cache
         boolean expected = !synced && failures == 1 && !atLeast.isZero();
         LOG.atLevel(expected ? Level.INFO : Level.WARN)
@@ -112,7 +119,11 @@ final class Retries {
                         query.namespace(),
                         wait,
                         why);
-        pause(wait);
+        if (atLeast.isZero()) {
+            pause(wait);
+        } else {
+            scheduler.sleep(wait);
+        }
     }
 
     private Duration next() {
@@ -121,9 +132,15 @@ final class Retries {
     }
 
     private void pause(Duration time) throws InterruptedException {
-        if (!stopped) {
-            scheduler.sleep(time);
+        long ticket = woken.ticket();
+        if (!stopped && !relists.waiting()) {
+            woken.await(ticket, time);
         }
+    }
+
+    /** Ends a pause because a list was requested, unless the server has asked for the pause. */
+    void wake() {
+        woken.open();
     }
 
     /** Ends all waiting. */

@@ -204,6 +204,11 @@ public final class Store {
     private Optional<StoredObject> read(JsonObject json, Function<String, CompressedText> storage) {
         try {
             dropUpdateEntries(json);
+            // a list mostly repeats what is stored, which need not be projected, compressed and held a second time
+            Optional<StoredObject> known = get(Json.key(json)).filter(stored -> stored.sameVersion(json));
+            if (known.isPresent()) {
+                return known;
+            }
             StoredObject object = StoredObject.of(json, projection, storage);
             if (object.broken()) {
                 LOG.error("an object cannot be decoded kind={} object={}", kind, object.key());

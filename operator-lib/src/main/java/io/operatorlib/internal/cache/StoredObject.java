@@ -145,6 +145,13 @@ public final class StoredObject {
         return uid.equals(other.uid) && resourceVersion.equals(other.resourceVersion) && sameButForStatus(other);
     }
 
+    /** As {@link #sameVersion(StoredObject)}, for an object that has just arrived. */
+    boolean sameVersion(JsonObject json) {
+        return resourceVersion.equals(Json.resourceVersion(json))
+                && uid.equals(Json.uid(json))
+                && substance == Fingerprint.withoutStatus(json);
+    }
+
     @Override
     public String toString() {
         return key + "@" + resourceVersion;

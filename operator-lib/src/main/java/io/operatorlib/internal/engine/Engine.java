@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * <h2>Flow</h2>
  *
  * <pre>
- *  STARTING ── CRDs served, all caches synced ──▶ WAITING ── {@link #lead} ──▶ RECONCILING
- *      │                                                    │                            │
- *      └─────────────────────────── stop ───────────────────┴────────────────────────────┴──▶ STOPPED
+ *  STARTING ── CRDs served, caches synced ──▶ WAITING ── {@link #lead}, caches caught up ──▶ RECONCILING
+ *      │                                         │                                               │
+ *      └────────────────── stop ─────────────────┴───────────────────────────────────────────────┴──▶ STOPPED
  * </pre>
  *
  * <h2>Guarantees</h2>
@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Nothing is reconciled before all caches of all controllers have synced, their handlers have run, and this
  *       process leads. {@link io.operatorlib.internal.leader.FencedKubeApi} checks the leadership again for each write.
+ *   <li>No observation is older than a write of a former leader or process: each cache is filled by a list that began after
+ *       this process had become the leader, and external state is polled only from then on.
  *   <li>While the API server does not answer or a cache does not sync, the engine retries, and {@link #ready()} is
  *       false.
  *   <li>While a CRD lacks fields that it had, or is missing, {@link #ready()} is false unless the operator can restore it.
@@ -129,6 +131,7 @@ public final class Engine implements RunningOperator {
     private void begin(Work work, Runnable afterwards) {
         try {
             registration.run(context.unfenced, scheduler, problem -> refused = problem);
+            boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.crds.start(context.unfenced, registration);
             long began = scheduler.nanoTime();
@@ -150,6 +153,9 @@ public final class Engine implements RunningOperator {
             for (long ticket = elected.ticket(); !context.fenced.hasLed(); ticket = elected.ticket()) {
                 elected.await(ticket, WARN_EVERY);
             }
+            if (!listsAsLeader) {
+                catchUp();
+            }
             if (enter(State.WAITING, State.RECONCILING)) {
                 for (ControllerLoop<?, ?> loop : loops) {
                     work.on(loop);
@@ -161,6 +167,28 @@ public final class Engine implements RunningOperator {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Lists all watched objects again. A watch may lag without any sign of it, and the API server reports the progress of an
+     * idle one only once a minute. A list without a resource version is a consistent read, also from the watch cache.
+     */
+    private void catchUp() throws InterruptedException {
+        long began = scheduler.nanoTime();
+        List<Informer> informers = caches.informers();
+        long[] requests = informers.stream().mapToLong(Informer::relist).toArray();
+        for (int i = 0; i < requests.length; i++) {
+            Informer informer = informers.get(i);
+            while (!informer.awaitRelisted(requests[i], WARN_EVERY) && state == State.WAITING) {
+                LOG.warn(
+                        "a cache has not caught up with the former leader yet kind={} problem=\"{}\"",
+                        informer.query().kind(),
+                        informer.health().problem());
+            }
+        }
+        LOG.info(
+                "all caches have caught up ms={}",
+                Duration.ofNanos(scheduler.nanoTime() - began).toMillis());
     }
 
     private boolean enter(State from, State to) {

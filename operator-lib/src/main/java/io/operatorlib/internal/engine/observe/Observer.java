@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.UntypedKind;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
@@ -149,7 +150,8 @@ public final class Observer<S, T> {
 
     private static void noteServed(Observed.Builder<?, ?> builder, Selection<?, ?> selection, Caches.KindCache cache) {
         if (!cache.served()) {
-            selection.kind().ifPresent(builder::notServed);
+            KindRef kind = KindRef.of(selection);
+            builder.notServed(UntypedKind.of(kind.apiVersion(), kind.kind()));
         }
     }
 

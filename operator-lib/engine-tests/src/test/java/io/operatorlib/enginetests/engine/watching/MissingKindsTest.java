@@ -1,5 +1,11 @@
 package io.operatorlib.enginetests.engine.watching;
 
+import io.kubernetes.client.openapi.models.V1beta1DeviceClass;
+import io.operatorlib.UntypedKind;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import io.operatorlib.testing.ApiFault;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.CRDS;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITOR;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITORS;
@@ -70,6 +76,58 @@ class MissingKindsTest {
             installMonitors(world);
             world.settle("hello");
             assertThat(world.find(MONITORS + "/hello-monitor")).isPresent();
+        }
+    }
+
+    static Stream<ApiFault> failures() {
+        return Stream.of(
+                ApiFault.Refuse.tooManyRequests(Duration.ofSeconds(1)),
+                ApiFault.Refuse.internalErrors(),
+                new ApiFault.Refuse(request -> request.path().contains("monitoring"), 403, "Forbidden", Duration.ZERO),
+                new ApiFault.Refuse(request -> request.path().equals("/apis"), 503, "Unavailable", Duration.ZERO),
+                new ApiFault.Down(),
+                new ApiFault.Partition());
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void aFailedRequestDoesNotChangeWhetherAKindIsServed(ApiFault failure) {
+        for (boolean installed : new boolean[] {false, true}) {
+            try (var world = new World()) {
+                if (installed) {
+                    installMonitors(world);
+                }
+                var served = new TreeSet<Boolean>();
+                world.start(Controller.of(World.GREETING).owns(MONITOR).reconcile(seen -> {
+                    served.add(seen.served(MONITOR));
+                    return Plan.of(new GreetingStatus(1)).requeueAfter(Duration.ofSeconds(2));
+                }));
+                world.greet("hello", "one");
+                world.settle("hello");
+
+                world.sim.begin(failure);
+                world.sim.pass(Duration.ofSeconds(80));
+                world.sim.end(failure);
+                world.sim.pass(Duration.ofMinutes(1));
+
+                assertThat(served).containsExactly(installed);
+                assertThat(world.running.get(0).problems()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void aBuiltInKindThatIsOwnedByItsClassMayBeMissingToo() {
+        try (var world = new World()) {
+            var served = new TreeSet<Boolean>();
+            world.start(Controller.of(World.GREETING).owns(V1beta1DeviceClass.class).reconcile(seen -> {
+                served.add(seen.served(UntypedKind.of("resource.k8s.io/v1beta1", "DeviceClass")));
+                return Plan.of(new GreetingStatus(1));
+            }));
+            world.greet("hello", "one");
+            world.settle("hello");
+
+            assertThat(served).containsExactly(false);
         }
     }
 

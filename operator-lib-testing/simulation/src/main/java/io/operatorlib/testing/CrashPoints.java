@@ -52,7 +52,7 @@ public final class CrashPoints {
         int pairs = Integer.getInteger(PAIRS, 0);
         return pairs > 0
                 ? pairsOf(name, seed, every, pairs, scenario)
-                : new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+                : new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                         .enumerate("effects", CrashPoint.Moment.values().length, CrashPoints::points);
     }
 
@@ -66,7 +66,7 @@ public final class CrashPoints {
         if (InjectionRuns.isSelectedByProperty() || Integer.getInteger(PAIRS, 0) > 0) {
             return allWays(name, seed, every, scenario);
         }
-        return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                 .enumerate("effects", CrashPoint.Moment.values().length, faultFree -> oneWayEach(faultFree, every));
     }
 
@@ -84,7 +84,7 @@ public final class CrashPoints {
     /** Injects faults at every n-th effect, each together with a second one at each of the following effects. */
     static FaultReport pairsOf(String name, long seed, int every, int following, Scenario scenario) {
         int moments = CrashPoint.Moment.values().length;
-        return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                 .enumerate("effects", moments * moments * following, faultFree -> pairs(faultFree, following));
     }
 

@@ -41,7 +41,7 @@ public final class MissedEvents {
      * @param name the scenario's name in the report and in replay commands
      */
     public static FaultReport sample(String name, long seed, int every, Scenario scenario) {
-        return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                 .enumerate(
                         "events", 1, faultFree -> points(faultFree, event -> List.of(WAYS.get(event % WAYS.size()))));
     }
@@ -52,7 +52,7 @@ public final class MissedEvents {
      * @param name the scenario's name in the report and in replay commands
      */
     public static FaultReport of(String name, long seed, int every, Scenario scenario) {
-        return new InjectionRuns(name, seed, every, scenario, Sim::sharing)
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                 .enumerate("events", WAYS.size(), faultFree -> points(faultFree, event -> WAYS));
     }
 

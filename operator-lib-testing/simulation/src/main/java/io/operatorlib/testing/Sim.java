@@ -88,6 +88,11 @@ public final class Sim implements AutoCloseable {
         return new Sim(seed, threads, point, sink);
     }
 
+    /** How many of the faults of its injection point this run has injected so far. */
+    int injected() {
+        return effects.injected() + (watchEvents.injected() ? 1 : 0);
+    }
+
     /** The seed of this run. */
     public long seed() {
         return seed;
@@ -225,6 +230,11 @@ public final class Sim implements AutoCloseable {
         operatorNetwork.remove(fault);
     }
 
+    /** How often a fault has affected a request or a watch of the operator so far. Equal faults are counted together. */
+    public int hits(ApiFault fault) {
+        return operatorNetwork.hits(fault);
+    }
+
     /**
      * The effects of the operator so far, in order: its writes that reached the API server, and its calls that changed
      * external systems. Restarts do not reset the list.
@@ -335,12 +345,20 @@ public final class Sim implements AutoCloseable {
     }
 
     /**
-     * Lets the simulation run for that much virtual time, in which the operator must not have any effect.
+     * Lets the simulation run for that much virtual time, in which the operator must not have any effect. If {@link
+     * MissedEvents} restarts the operator meanwhile, it may report its state anew, and then the time begins again.
      *
      * @throws SimulationFailure if it has one
      */
     public void quiet(Duration time) {
-        effects.requireNoneDuring(() -> watchEvents.missNothingDuring(() -> pass(time)));
+        boolean injected = watchEvents.injected();
+        effects.requireNoneDuring(() -> {
+            var unused = kernel.runUntil("time to pass", () -> !injected && watchEvents.injected(), time);
+        });
+        if (!injected && watchEvents.injected()) {
+            effects.requireOnlyReportsDuring(() -> pass(WatchEventLog.RECOVERY));
+            effects.requireNoneDuring(() -> pass(time));
+        }
     }
 
     /** Accepts matching {@link #effects()} during {@link #quiet}, and any number of them. {@code *} is any text. */

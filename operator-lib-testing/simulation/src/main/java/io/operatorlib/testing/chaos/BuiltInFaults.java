@@ -1,5 +1,7 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.testing.Sim;
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.SimCluster;
@@ -77,18 +79,15 @@ final class BuiltInFaults {
                     sim.crash();
                     return () -> sim.end(old);
                 }),
-                Fault.<W>once(
-                        "the operator crashes",
-                        Kind.OPERATOR,
-                        (sim, world, choice) ->
-                                Fault.any(sim.operators(), choice).ifPresent(SimProcess::crash)),
+                Fault.<W, SimProcess>onAny(
+                        "the operator crashes", Kind.OPERATOR, (sim, world) -> sim.operators(), (world, replica, choice) -> {
+                            replica.crash();
+                            return true;
+                        }),
                 Fault.<W>lasting(
                         "harmed at some of its effects",
                         Kind.OPERATOR,
-                        (sim, world, choice) -> sim.injectAtWrites(
-                                () -> choice.nextInt(MOST_SKIPPED + 1),
-                                () -> Fault.any(List.of(CrashPoint.Moment.values()), choice)
-                                        .orElseThrow())),
+                        (sim, world, choice) -> atSomeWrites(sim, choice)),
                 BuiltInFaults.<W>onOne("the operator stands still", (replica, choice) -> {
                     replica.freeze();
                     return replica::thaw;
@@ -117,9 +116,11 @@ final class BuiltInFaults {
     }
 
     private static <W> Fault<W> onLease(String name, Function<W, SimCluster> cluster, String lease, String mergePatch) {
-        return Fault.once(name, Kind.OPERATOR, (sim, world, choice) -> {
-            boolean unused = cluster.apply(world).patchIfThere(lease, mergePatch);
-        });
+        return Fault.onAny(
+                name,
+                Kind.OPERATOR,
+                (sim, world) -> List.of(lease),
+                (world, path, choice) -> cluster.apply(world).patchIfThere(path, mergePatch));
     }
 
     private static <W> Fault<W> onOne(String name, BiFunction<SimProcess, RandomGenerator, Runnable> injection) {
@@ -128,15 +129,25 @@ final class BuiltInFaults {
                 Kind.OPERATOR,
                 (sim, world, choice) -> Fault.any(sim.operators(), choice)
                         .map(replica -> injection.apply(replica, choice))
-                        .orElse(() -> {}));
+                        .orElse(Fault.Ending.MISSED));
     }
 
     private static <W> Fault<W> between(String name, Kind kind, Function<RandomGenerator, ApiFault> made) {
         return Fault.lasting(name, kind, (sim, world, choice) -> {
             var fault = made.apply(choice);
+            int hits = sim.hits(fault);
             sim.begin(fault);
-            return () -> sim.end(fault);
+            return new Fault.Ending(() -> sim.end(fault), () -> sim.hits(fault) > hits);
         });
+    }
+
+    private static Runnable atSomeWrites(Sim sim, RandomGenerator choice) {
+        var injected = new AtomicBoolean();
+        var end = sim.injectAtWrites(() -> choice.nextInt(MOST_SKIPPED + 1), () -> {
+            injected.set(true);
+            return Fault.any(List.of(CrashPoint.Moment.values()), choice).orElseThrow();
+        });
+        return new Fault.Ending(end, injected::get);
     }
 
     private static Duration millis(RandomGenerator choice, int most) {

@@ -328,7 +328,7 @@ public final class Chaos {
         }
     }
 
-    private Schedule draw(ChaosScenario<?> scenario, long seed) {
+    Schedule draw(ChaosScenario<?> scenario, long seed) {
         var names = new ArrayList<String>();
         for (var fault : scenario.faults()) {
             names.addAll(Collections.nCopies(fault.kind() == Fault.Kind.OPERATOR ? OPERATOR_WEIGHT : 1, fault.name()));

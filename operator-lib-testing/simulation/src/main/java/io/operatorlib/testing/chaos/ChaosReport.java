@@ -10,8 +10,9 @@ import java.util.TreeMap;
  *
  * @param workload the scenario's name
  * @param seeds how many seeds were run
- * @param times how often each fault and each edit occurred
- * @param table fault coverage: how often the operator attempted which kind of write during which fault or edit
+ * @param times how often each fault and each edit was planned
+ * @param table fault coverage: how often each fault was injected, and how often the operator attempted which kind of write
+ *     during which fault or edit. Its first line has the sums of planned and injected faults
  * @param missing the combinations of a fault and a kind of write that are possible and did not occur
  * @param shortest the virtual time of the shortest run
  * @param simulated the virtual time of all runs together
@@ -47,13 +48,13 @@ public record ChaosReport(
         return workload;
     }
 
-    /** A summary in one line: seeds, simulated hours, seconds, and how often each fault and edit occurred. */
+    /** A summary in one line: seeds, simulated hours, seconds, planned and injected faults, and how often each was planned. */
     public String line() {
         double seconds = Math.max(1, realTime.toMillis()) / 1e3;
         double hours = simulated.toSeconds() / 3600.0;
         return String.format(
                 "%-34s %5d seeds, 0 failures, each at least %d simulated minutes; %.1f simulated hours in %.1f s"
-                        + " (%.1f hours a second on %d cores); %s",
+                        + " (%.1f hours a second on %d cores); %s; %s",
                 workload,
                 seeds,
                 shortest.toMinutes(),
@@ -61,6 +62,7 @@ public record ChaosReport(
                 seconds,
                 hours / seconds,
                 Runtime.getRuntime().availableProcessors(),
+                table.lines().findFirst().orElse(""),
                 new TreeMap<>(times));
     }
 }

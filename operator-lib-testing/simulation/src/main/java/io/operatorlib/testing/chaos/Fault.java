@@ -1,5 +1,7 @@
 package io.operatorlib.testing.chaos;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.BiFunction;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -64,6 +66,36 @@ public record Fault<W>(
         Runnable on(Sim sim, W world, RandomGenerator choice);
     }
 
+    /**
+     * The end of a fault that knows whether it found something to affect. Every other fault counts as injected.
+     *
+     * @param injected is asked after the end
+     */
+    record Ending(Runnable end, BooleanSupplier injected) implements Runnable {
+        /** The end of a fault that found nothing to affect. */
+        static final Ending MISSED = new Ending(() -> {}, () -> false);
+
+        @Override
+        public void run() {
+            end.run();
+        }
+    }
+
+    /** A momentary fault that affects a random one of some things, if there is one. */
+    static <W, T> Fault<W> onAny(String name, Kind kind, BiFunction<Sim, W, List<T>> things, Hit<W, T> hit) {
+        return new Fault<>(name, kind, false, false, Map.of(), (sim, world, choice) -> {
+            boolean injected = any(things.apply(sim, world), choice)
+                    .filter(thing -> hit.on(world, thing, choice))
+                    .isPresent();
+            return new Ending(() -> {}, () -> injected);
+        });
+    }
+
+    /** Affects one thing, and tells whether that was possible. */
+    interface Hit<W, T> {
+        boolean on(W world, T thing, RandomGenerator choice);
+    }
+
     /** Injects the fault, and returns the code that ends it. */
     Runnable inject(Sim sim, W world, RandomGenerator choice) {
         return harm.on(sim, world, choice);
@@ -97,14 +129,11 @@ public record Fault<W>(
      * @param pods the API path of the collection
      */
     public static <W> Fault<W> eviction(Function<W, SimCluster> cluster, String pods) {
-        return once("a pod is evicted", Kind.PODS, (sim, world, choice) -> {
-            var there = cluster.apply(world).list(pods);
-            if (!there.isEmpty()) {
-                var meta = there.get(choice.nextInt(there.size())).getAsJsonObject("metadata");
-                var unused =
-                        cluster.apply(world).evict(pods + "/" + meta.get("name").getAsString());
-            }
-        });
+        return onAny(
+                "a pod is evicted",
+                Kind.PODS,
+                (sim, world) -> cluster.apply(world).list(pods),
+                (world, pod, choice) -> cluster.apply(world).evict(path(pods, pod)));
     }
 
     /**
@@ -114,10 +143,14 @@ public record Fault<W>(
      * @param collection the API path of the collection, for example {@code /api/v1/namespaces/default/configmaps}
      */
     public static <W> Fault<W> deletion(Function<W, SimCluster> cluster, String collection) {
-        return once("one of the " + plural(collection) + " is deleted", Kind.CONFIGURATION, (sim, world, choice) -> {
-            var there = cluster.apply(world);
-            any(owned(there, collection), choice).ifPresent(object -> there.delete(path(collection, object)));
-        });
+        return onAny(
+                "one of the " + plural(collection) + " is deleted",
+                Kind.CONFIGURATION,
+                (sim, world) -> owned(cluster.apply(world), collection),
+                (world, object, choice) -> {
+                    cluster.apply(world).delete(path(collection, object));
+                    return true;
+                });
     }
 
     /**
@@ -127,19 +160,20 @@ public record Fault<W>(
      * @param collection the API path of the collection
      */
     public static <W> Fault<W> corruption(Function<W, SimCluster> cluster, String collection) {
-        return once("one of the " + plural(collection) + " is spoilt", Kind.CONFIGURATION, (sim, world, choice) -> {
-            var there = cluster.apply(world);
-            var objects = owned(there, collection);
-            objects.removeIf(object -> data(object).isEmpty());
-            any(objects, choice).ifPresent(object -> {
-                var key = any(List.copyOf(data(object).keySet()), choice).orElseThrow();
-                var data = new JsonObject();
-                data.add(key, choice.nextBoolean() ? new JsonPrimitive(CORRUPT) : JsonNull.INSTANCE);
-                var patch = new JsonObject();
-                patch.add("data", data);
-                boolean unused = there.patchIfThere(path(collection, object), patch.toString());
-            });
-        });
+        return onAny(
+                "one of the " + plural(collection) + " is spoilt",
+                Kind.CONFIGURATION,
+                (sim, world) -> owned(cluster.apply(world), collection).stream()
+                        .filter(object -> !data(object).isEmpty())
+                        .toList(),
+                (world, object, choice) -> {
+                    var key = any(List.copyOf(data(object).keySet()), choice).orElseThrow();
+                    var data = new JsonObject();
+                    data.add(key, choice.nextBoolean() ? new JsonPrimitive(CORRUPT) : JsonNull.INSTANCE);
+                    var patch = new JsonObject();
+                    patch.add("data", data);
+                    return cluster.apply(world).patchIfThere(path(collection, object), patch.toString());
+                });
     }
 
     /**
@@ -152,12 +186,11 @@ public record Fault<W>(
      */
     public static <W> Fault<W> edit(
             String name, Function<W, SimCluster> cluster, String collection, String mergePatch) {
-        return once(name, Kind.CONFIGURATION, (sim, world, choice) -> {
-            var there = cluster.apply(world);
-            any(owned(there, collection), choice).ifPresent(object -> {
-                boolean unused = there.patchIfThere(path(collection, object), mergePatch);
-            });
-        });
+        return onAny(
+                name,
+                Kind.CONFIGURATION,
+                (sim, world) -> owned(cluster.apply(world), collection),
+                (world, object, choice) -> cluster.apply(world).patchIfThere(path(collection, object), mergePatch));
     }
 
     /**

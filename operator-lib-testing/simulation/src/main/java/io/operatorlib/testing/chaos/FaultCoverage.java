@@ -17,6 +17,18 @@ final class FaultCoverage {
 
     private final Map<String, Map<String, Integer>> counts = new TreeMap<>();
     private final Map<String, Integer> total = new TreeMap<>();
+    private final Map<String, Integer> planned = new TreeMap<>();
+    private final Map<String, Integer> injected = new TreeMap<>();
+
+    /** Counts a fault of a schedule, and whether it found something to affect. */
+    void planned(String fault, boolean wasInjected) {
+        planned.merge(fault, 1, Integer::sum);
+        injected.merge(fault, wasInjected ? 1 : 0, Integer::sum);
+    }
+
+    private static int sum(Map<String, Integer> counts) {
+        return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
 
     /** Counts the writes during a fault or an edit; for one that does not last, those of the time that is drawn for it. */
     void count(String during, List<String> effects) {
@@ -45,41 +57,46 @@ final class FaultCoverage {
             var own = counts.computeIfAbsent(during, any -> new TreeMap<>());
             kinds.forEach((kind, count) -> own.merge(kind, count, Integer::sum));
         });
+        other.planned.forEach((fault, count) -> planned.merge(fault, count, Integer::sum));
+        other.injected.forEach((fault, count) -> injected.merge(fault, count, Integer::sum));
         other.total.forEach((kind, count) -> total.merge(kind, count, Integer::sum));
     }
 
     /**
      * A table with a row for each fault and each edit, and a column for each kind of write. A combination that did not occur
-     * has a letter for the reason why it cannot, or a dash if it can.
+     * has a letter for the reason why it cannot, or a dash if it can. The first line and the last column compare the
+     * planned faults with those that found something to affect.
      *
      * @param faults the scenario's faults
      */
     <W> String table(List<Fault<W>> faults) {
-        var text = new StringBuilder();
-        row(text, "during", List.copyOf(kinds()));
-        row(text, "the whole run", kinds().stream().map(this::total).toList());
+        var text = new StringBuilder(sum(planned) + " faults planned, " + sum(injected) + " injected\n");
+        row(text, "during", "injected", List.copyOf(kinds()));
+        row(text, "the whole run", "", kinds().stream().map(this::total).toList());
         var letters = new LinkedHashMap<String, String>();
         var byName = new TreeMap<String, Fault<W>>();
         faults.forEach(fault -> byName.put(fault.name(), fault));
         byName.forEach((name, fault) -> row(
                 text,
                 name,
+                injected.getOrDefault(name, 0) + " of " + planned.getOrDefault(name, 0),
                 kinds().stream().map(kind -> cell(fault, kind, letters)).toList()));
         counts.keySet().stream()
                 .filter(during -> !byName.containsKey(during))
                 .forEach(edit -> row(
                         text,
                         edit,
+                        "",
                         kinds().stream().map(kind -> number(count(edit, kind))).toList()));
         letters.forEach(
                 (why, letter) -> text.append(letter).append(": ").append(why).append('\n'));
         return text + "-: did not occur with these seeds";
     }
 
-    private static void row(StringBuilder text, String name, List<String> cells) {
+    private static void row(StringBuilder text, String name, String injected, List<String> cells) {
         text.append(String.format("%-42s", name));
         cells.forEach(cell -> text.append(String.format(" %12s", cell)));
-        text.append('\n');
+        text.append(String.format(" %12s", injected).stripTrailing()).append('\n');
     }
 
     private <W> String cell(Fault<W> fault, String kind, Map<String, String> letters) {

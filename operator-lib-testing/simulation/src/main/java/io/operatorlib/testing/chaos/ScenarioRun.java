@@ -80,10 +80,16 @@ final class ScenarioRun<W> implements AutoCloseable {
             } else {
                 int first = Objects.requireNonNull(before.get(turn.step()));
                 coverage.count(step.name(), sim.tried().subList(first, tried));
+                Runnable end = Objects.requireNonNull(ends.get(turn.step()));
                 if (fault(step).lasting()) {
                     active.remove(step.name());
                     sim.note(Timeline.ENDS + step.name());
-                    Objects.requireNonNull(ends.get(turn.step())).run();
+                    end.run();
+                }
+                if (!scenario.editNames().contains(step.name())) {
+                    coverage.planned(
+                            step.name(),
+                            !(end instanceof Fault.Ending known) || known.injected().getAsBoolean());
                 }
             }
         }

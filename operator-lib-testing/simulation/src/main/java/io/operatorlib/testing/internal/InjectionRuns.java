@@ -1,6 +1,8 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.testing.BlindSpot;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
+import io.operatorlib.testing.CrashPair;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InjectionPoint;
 import io.operatorlib.testing.Scenario;
@@ -35,6 +37,10 @@ public final class InjectionRuns {
     /** Failures that a report describes: more of them rarely have another cause. */
     public static final int DESCRIBED = 3;
 
+    /** The whole message of a run whose fault was planned and not injected. */
+    public static final String NOT_INJECTED =
+            "the fault was not injected: the scenario is not deterministic, or keeps state between runs";
+
     /** Lines of the event log in a failure's message. */
     private static final int LINES = 40;
 
@@ -46,6 +52,8 @@ public final class InjectionRuns {
     private final int every;
     private final Scenario scenario;
     private final Start start;
+    private final ToIntFunction<Sim> injected;
+    private final AtomicInteger incomplete = new AtomicInteger();
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong virtualNanos = new AtomicLong();
 
@@ -61,8 +69,13 @@ public final class InjectionRuns {
         Sim run(SimThreads threads, long seed, Optional<InjectionPoint> point, @Nullable Consumer<String> sink);
     }
 
-    /** @param every inject a fault at every n-th point, unless {@link #EVERY} is set */
-    public InjectionRuns(String name, long seed, int every, Scenario scenario, Start start) {
+    /**
+     * @param every inject a fault at every n-th point, unless {@link #EVERY} is set
+     * @param injected how many faults a run has injected
+     */
+    public InjectionRuns(
+            String name, long seed, int every, Scenario scenario, Start start, ToIntFunction<Sim> injected) {
+        this.injected = injected;
         this.name = name;
         this.seed = seed;
         this.every = every;
@@ -101,7 +114,7 @@ public final class InjectionRuns {
                 what,
                 moments.all().subList(moments.before(), moments.all().size()),
                 ways,
-                points.size(),
+                points.size() - incomplete.get(),
                 failures,
                 steps.get(),
                 Duration.ofNanos(virtualNanos.get()),
@@ -188,9 +201,10 @@ public final class InjectionRuns {
         @Nullable String failure = null;
         try {
             scenario.play(sim);
-            if (point.isPresent() && !isReached(sim, point.get())) {
-                failure =
-                        "the run never reached this point: the scenario is not deterministic, or keeps state between runs";
+            if (point.isPresent() && injected.applyAsInt(sim) == 0) {
+                failure = NOT_INJECTED;
+            } else if (point.orElse(null) instanceof CrashPair && injected.applyAsInt(sim) < 2) {
+                incomplete.incrementAndGet(); // the run ended before its second point, and is not counted
             }
             read.accept(sim);
         } catch (Exception | AssertionError e) {
@@ -204,11 +218,6 @@ public final class InjectionRuns {
             failure = failure == null ? e.getMessage() : failure;
         }
         return Optional.ofNullable(failure);
-    }
-
-    private static boolean isReached(Sim sim, InjectionPoint point) {
-        var moments = point instanceof BlindSpot ? sim.events() : sim.effects();
-        return point.number() <= moments.size();
     }
 
     private static String report(Sim sim, Throwable e) {

@@ -45,11 +45,12 @@ class FaultCoverageTest {
         coverage.add(other);
         assertThat(coverage.table(faults).lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "during create delete replace ring bell",
+                        "0 faults planned, 0 injected",
+"during create delete replace ring bell injected",
                         "the whole run 1 - 1 -",
-                        "asleep a 1 a b",
-                        "drowsy - - - b",
-                        "watches silent 3 - - -",
+                        "asleep a 1 a b 0 of 0",
+                        "drowsy - - - b 0 of 0",
+                        "watches silent 3 - - - 0 of 0",
                         "grow - - - 1",
                         "a: a sleeping operator sends no requests",
                         "b: " + ASLEEP,

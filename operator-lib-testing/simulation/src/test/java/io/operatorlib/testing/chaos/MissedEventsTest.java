@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -153,14 +154,46 @@ class MissedEventsTest {
     }
 
     @Test
+    void aRunWhoseFaultIsNotInjectedFails() {
+        var first = new AtomicBoolean(true);
+        var scenario = BuggyOperator.SOUND.scenario();
+        var report = MissedEvents.of("ends early", 1, 100, sim -> {
+            if (first.getAndSet(false)) {
+                var unused = new ScenarioRun<>(scenario).start(sim);
+            }
+        });
+        assertThat(report.failures()).hasSize(report.runs()).isNotEmpty();
+        assertThat(report.line()).contains(" 0 faults injected");
+    }
+
+    @Test
+    void aRandomFaultThatFindsNothingToAffectIsNotCountedAsInjected() {
+        var scenario = BuggyOperator.SOUND.scenario().fault(Fault.deletion(cluster -> cluster, MAPS + "-none"));
+        var schedule = Schedule.parse("""
+                10 5 1 one of the configmaps-none is deleted
+                20 5 1 conflicts
+                30 5 1 conflicts
+                31 1 1 paint it blue
+                60 5 1 harmed at some of its effects""");
+        var result = RunResult.of(new Check<>("idle", scenario, List.of()), 1, schedule, null);
+        assertThat(result.failure()).isEmpty();
+        assertThat(result.coverage().table(scenario.faults()))
+                .startsWith("4 faults planned, 1 injected\n")
+                .containsPattern("(?m)^conflicts .* 1 of 2$");
+    }
+
+    @Test
     void withoutReadYourWritesASecondObjectIsCreated() {
-        assertThat(ways(played(createsOneWithRandomName(Safeguards.NO_READ_YOUR_WRITES))))
-                .contains(BlindSpot.Way.HELD);
+        var report = played(createsOneWithRandomName(Safeguards.NO_READ_YOUR_WRITES));
+        assertThat(report.failures()).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(ways(report)).contains(BlindSpot.Way.HELD);
     }
 
     @Test
     void withStaleListsASecondObjectIsCreated() {
-        var ways = ways(played(createsOneWithRandomName(Safeguards.STALE_LISTS)));
+        var report = played(createsOneWithRandomName(Safeguards.STALE_LISTS));
+        assertThat(report.failures()).hasSizeGreaterThanOrEqualTo(5);
+        var ways = ways(report);
         assertThat(ways).containsAnyOf(BlindSpot.Way.STALE_SOON, BlindSpot.Way.STALE_LATER);
         assertThat(ways).doesNotContain(BlindSpot.Way.HELD, BlindSpot.Way.SKIPPED);
     }
@@ -174,12 +207,13 @@ class MissedEventsTest {
                 sim -> new ScenarioRun<>(scenario).playEdits(sim, scenario.editNames()));
         System.out.println(report.line());
         assertThat(report.failures())
-                .isNotEmpty()
+                .hasSizeGreaterThanOrEqualTo(2)
                 .allSatisfy(failure -> assertThat(failure.message()).contains("the object of the user exists"));
     }
 
     private static FaultReport played(ChaosScenario<SimCluster> scenario) {
         var report = Chaos.of(1).missedEvents(scenario);
+        assertThat(report.injected()).isEqualTo(report.runs());
         System.out.println(report.line());
         return report;
     }

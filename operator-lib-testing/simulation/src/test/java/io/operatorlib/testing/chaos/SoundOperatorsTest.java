@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import static io.operatorlib.testing.chaos.Shops.failureOf;
 import static io.operatorlib.testing.chaos.Shops.themed;
 import static io.operatorlib.testing.chaos.Shops.withPage;
@@ -149,6 +150,22 @@ class SoundOperatorsTest {
         assertThat(failureOf(() -> chaos.freshStarts(history))).contains("status.themes[0]");
         assertThat(failureOf(() -> chaos.play(snapshots().ignoreEffects("*/status"))))
                 .contains("steady state: [PATCH /api/v1/namespaces/default/configmaps/books-snapshot-");
+    }
+
+    @Test
+    void aDeclaredEffectMatchesACreationByTheNameOfItsObject(@TempDir Path folder) {
+        var backups = Shops.scenario("creates backups", seen -> {
+                    String name = "backup-" + seen.now().getEpochSecond() / 300;
+                    var plan = withPage(seen, Status.NONE).requeueAfter(PERIOD);
+                    return seen.owned(V1ConfigMap.class, name).isPresent()
+                            ? plan
+                            : plan.create(new V1ConfigMap().metadata(seen.ownedMeta(name)));
+                })
+                .ignoreObjects("configmaps", "backup-*");
+        var chaos = Chaos.of(1).faults(0).into(folder);
+        assertThat(chaos.play(backups.ignoreEffects("*/backup-*")).seeds()).isEqualTo(1);
+        assertThat(failureOf(() -> chaos.play(backups.ignoreEffects("*/snapshot-*"))))
+                .contains("steady state: [POST /api/v1/namespaces/default/configmaps");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.api;
 
+import java.util.regex.Pattern;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Crashed;
@@ -28,11 +29,13 @@ public final class Effects {
     /** The most effects that a report names. */
     private static final int SHOWN = 5;
 
+    private static final Pattern REPORT = Pattern.compile("[A-Z]+ /[^?]*/(status|events(/[^/?]+)?)(\\?.*)?");
+
     private final Kernel kernel;
     private final List<CrashPoint> points;
     private final List<String> tried;
     private final List<String> done;
-    private final List<String> repeatedEvents;
+    private final List<String> excused;
     private final List<Injection> injections;
     private final List<Consumer<String>> observers;
     private final Predicate<ApiRequest> counts;
@@ -69,7 +72,7 @@ public final class Effects {
             List<CrashPoint> points,
             List<String> tried,
             List<String> done,
-            List<String> repeatedEvents,
+            List<String> excused,
             List<Injection> injections,
             List<Consumer<String>> observers,
             Predicate<ApiRequest> counts,
@@ -78,7 +81,7 @@ public final class Effects {
         this.points = points;
         this.tried = tried;
         this.done = done;
-        this.repeatedEvents = repeatedEvents;
+        this.excused = excused;
         this.injections = injections;
         this.observers = observers;
         this.counts = counts;
@@ -92,7 +95,7 @@ public final class Effects {
      */
     public Effects shared(Predicate<ApiRequest> relevant) {
         return new Effects(
-                kernel, points, tried, done, repeatedEvents, injections, observers, counts.and(relevant), repeated);
+                kernel, points, tried, done, excused, injections, observers, counts.and(relevant), repeated);
     }
 
     /** Faults that are injected at some of the next effects. */
@@ -138,9 +141,24 @@ public final class Effects {
         if (status == CONFLICT
                 && request.method() == ApiRequest.Method.POST
                 && request.path().endsWith("/events")) {
-            repeatedEvents.add(request.toString());
+            excused.add(request.toString());
         }
         repeated.ifPresent(all -> all.wrote(request, status, answer, counts(request)));
+    }
+
+    /** Records a write that is about to be performed. Its effect has no name if it is a creation, but its body has. */
+    void sends(ApiRequest request) {
+        if (request.method() == ApiRequest.Method.POST
+                && repeated.filter(all -> all.isIntended(request)).isPresent()) {
+            excused.add(request.toString());
+        }
+    }
+
+    /** How many of the crash points have been reached. */
+    public int injected() {
+        return (int) points.stream()
+                .filter(point -> point.effect() <= done.size())
+                .count();
     }
 
     /** Records the answer of an external system. */
@@ -193,12 +211,22 @@ public final class Effects {
      * existed already do not count: a restarted operator emits those again that are still in its plans.
      */
     public void requireNoneDuring(Runnable run) {
+        requireNoneDuring(run, effect -> false);
+    }
+
+    /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status and Events. */
+    public void requireOnlyReportsDuring(Runnable run) {
+        requireNoneDuring(run, REPORT.asMatchPredicate());
+    }
+
+    private void requireNoneDuring(Runnable run, Predicate<String> accepted) {
         int effects = done.size();
-        int events = repeatedEvents.size();
+        int events = excused.size();
         run.run();
         var written = new ArrayList<>(done.subList(effects, done.size()));
-        repeatedEvents.subList(events, repeatedEvents.size()).forEach(written::remove);
+        excused.subList(events, excused.size()).forEach(written::remove);
         repeated.ifPresent(all -> written.removeIf(all::isIntended));
+        written.removeIf(accepted);
         if (!written.isEmpty()) {
             List<String> distinct = written.stream()
                     .map(effect -> effect.replaceFirst("[?][{].*", ""))

@@ -1,5 +1,8 @@
 package io.operatorlib.testing.internal.api;
 
+import java.util.function.Predicate;
+import java.util.HashMap;
+import java.util.Map;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
@@ -23,6 +26,7 @@ public final class Network {
     private final Kernel kernel;
     private final Optional<Network> shared;
     private final List<ApiFault> own = new ArrayList<>();
+    private final Map<ApiFault, Integer> hits = new HashMap<>();
 
     /** A network of one program. */
     public Network(Kernel kernel) {
@@ -46,6 +50,22 @@ public final class Network {
         var all = new ArrayList<>(shared.get().own);
         all.addAll(own);
         return all;
+    }
+
+    /** How often a fault has affected a request or a watch, here or in a network that shares this one. */
+    public int hits(ApiFault fault) {
+        return hits.getOrDefault(fault, 0);
+    }
+
+    /** The active faults that affect the request or the watch at hand. They are counted. */
+    private List<ApiFault> hitting(Predicate<ApiFault> affects) {
+        var found = faults().stream().filter(affects).toList();
+        found.forEach(this::hit);
+        return found;
+    }
+
+    private void hit(ApiFault fault) {
+        shared.orElse(this).hits.merge(fault, 1, Integer::sum);
     }
 
     /** Starts a fault. */
@@ -73,13 +93,17 @@ public final class Network {
     Optional<ApiResponse> send(ProcessRun caller, ApiRequest request, long end) {
         for (var fault : List.copyOf(faults())) {
             if (fault instanceof ApiFault.Delay delay) {
+                hit(fault);
                 pauseOrLose(caller, delay.time(), end);
             } else if (fault instanceof ApiFault.Refuse refuse && refuse.which().test(request)) {
+                hit(fault);
                 return Optional.of(refuse.response());
             } else if (fault instanceof ApiFault.Partition) {
+                hit(fault);
                 pauseOrLose(caller, CONNECT_TIMEOUT, end);
                 throw new KubeApi.NoReplyException("no route to the API server");
             } else if (fault instanceof ApiFault.Down) {
+                hit(fault);
                 throw new KubeApi.NoReplyException("connection refused");
             }
         }
@@ -94,11 +118,14 @@ public final class Network {
     void reply(ProcessRun caller, long end) {
         for (var fault : List.copyOf(faults())) {
             if (fault instanceof ApiFault.SlowReplies slow) {
+                hit(fault);
                 pauseOrLose(caller, slow.time(), end);
             } else if (fault instanceof ApiFault.Partition) {
+                hit(fault);
                 pauseOrLose(caller, CONNECT_TIMEOUT, end);
                 throw new KubeApi.NoReplyException("the reply was lost");
             } else if (fault instanceof ApiFault.Down) {
+                hit(fault);
                 throw new KubeApi.NoReplyException("the connection was closed");
             }
         }
@@ -120,17 +147,15 @@ public final class Network {
 
     /** Whether watches end now. */
     boolean watchesEnd() {
-        return faults().stream()
-                .anyMatch(fault -> fault instanceof ApiFault.CutWatches
+        return !hitting(fault -> fault instanceof ApiFault.CutWatches
                         || fault instanceof ApiFault.Partition
-                        || fault instanceof ApiFault.Down);
+                        || fault instanceof ApiFault.Down).isEmpty();
     }
 
     /** What a gateway returns instead of the server's response to a request that the server has carried out. */
     Optional<ApiResponse> replacement(ApiRequest request) {
-        return faults().stream()
-                .filter(fault -> fault instanceof ApiFault.GatewayTimeouts late
-                        && late.which().test(request))
+        return hitting(fault -> fault instanceof ApiFault.GatewayTimeouts late
+                        && late.which().test(request)).stream()
                 .findFirst()
                 .map(fault ->
                         ErrorStatus.response(504, "Timeout", "request did not complete within requested timeout"));
@@ -138,33 +163,30 @@ public final class Network {
 
     /** Whether the server's response to a request is lost. */
     boolean loses(ApiRequest request) {
-        return faults().stream()
-                .anyMatch(fault -> fault instanceof ApiFault.LoseReplies lose
-                        && lose.which().test(request));
+        return !hitting(fault -> fault instanceof ApiFault.LoseReplies lose
+                        && lose.which().test(request)).isEmpty();
     }
 
     /** Whether nothing comes through watches now. */
     boolean watchesAreFrozen() {
-        return skipsEvents() || faults().stream().anyMatch(fault -> fault instanceof ApiFault.FreezeWatches);
+        return skipsEvents() || !hitting(fault -> fault instanceof ApiFault.FreezeWatches).isEmpty();
     }
 
     /** Whether the open watches never deliver the events of now. */
     boolean skipsEvents() {
-        return faults().stream().anyMatch(fault -> fault instanceof ApiFault.SkipEvents);
+        return !hitting(fault -> fault instanceof ApiFault.SkipEvents).isEmpty();
     }
 
     /** The revision at which a stale API server is; empty if it is up to date. */
     OptionalLong oldRevision() {
-        return faults().stream()
-                .filter(fault -> fault instanceof ApiFault.OldView)
+        return hitting(fault -> fault instanceof ApiFault.OldView).stream()
                 .mapToLong(fault -> ((ApiFault.OldView) fault).revision())
                 .min();
     }
 
     /** The delay of watch events. */
     Duration lag() {
-        return faults().stream()
-                .map(fault -> fault instanceof ApiFault.LagWatches lag ? lag.time() : Duration.ZERO)
+        return hitting(fault -> fault instanceof ApiFault.LagWatches).stream().map(fault -> ((ApiFault.LagWatches) fault).time())
                 .reduce(Duration.ZERO, Duration::plus);
     }
 

@@ -81,6 +81,23 @@ public final class RepeatedEffects {
         return intended.stream().anyMatch(pattern -> pattern.matcher(effect).matches());
     }
 
+    /** Whether a write is repeated on purpose. A creation also matches with the object's name after its path. */
+    boolean isIntended(ApiRequest request) {
+        if (intended.isEmpty()) {
+            return false;
+        }
+        if (request.method() == ApiRequest.Method.POST
+                && request.body().startsWith("{")
+                && JsonParser.parseString(request.body()).getAsJsonObject().get("metadata")
+                        instanceof JsonObject meta) {
+            String name = text(meta, meta.has("name") ? "name" : "generateName");
+            if (isIntended("POST " + request.path() + "/" + name)) {
+                return true;
+            }
+        }
+        return isIntended(request.toString());
+    }
+
     /**
      * Records a write that the API server has answered.
      *
@@ -99,7 +116,7 @@ public final class RepeatedEffects {
                 || !(object.get("metadata") instanceof JsonObject meta)) {
             return; // a server of a test that answers something else
         }
-        boolean onPurpose = !intended.isEmpty() && isIntended(request.toString());
+        boolean onPurpose = isIntended(request);
         var name = name(object) + (request.path().endsWith("/status") ? "'s status" : "");
         if (request.method() == ApiRequest.Method.DELETE) {
             var parts = request.path().split("/", -1);

@@ -60,6 +60,9 @@ public final class SimKubeApi implements KubeApi {
         if (request.tooLate(kernel.nanos())) {
             throw new NoReplyException("the request was not sent before its deadline");
         }
+        if (effect) {
+            effects.sends(request);
+        }
         var response = effect
                 ? effects.perform(
                         process,

@@ -16,6 +16,9 @@ public final class WatchEventLog {
     /** How long an event is delayed: longer than an operator's back-offs, shorter than the silence that ends a watch. */
     static final Duration DELAY = Duration.ofSeconds(45);
 
+    /** The time in which an operator gets over a missed event: the delay, a restart, and its first observations. */
+    public static final Duration RECOVERY = DELAY.multipliedBy(2);
+
     private final Kernel kernel;
     private final Network network;
     private final Optional<BlindSpot> missed;
@@ -24,7 +27,7 @@ public final class WatchEventLog {
     private OptionalLong oldRevision = OptionalLong.empty();
     private int before;
     private int last = Integer.MAX_VALUE;
-    private boolean quiet;
+    private boolean injected;
 
     /**
      * No events yet.
@@ -49,14 +52,9 @@ public final class WatchEventLog {
         before = seen.size();
     }
 
-    /**
-     * Runs something during which no event is missed. So an operator is not restarted while it must have no effect: it would
-     * report its state anew.
-     */
-    public void missNothingDuring(Runnable run) {
-        quiet = true;
-        run.run();
-        quiet = false;
+    /** Whether the operator has missed its event by now. */
+    public boolean injected() {
+        return injected;
     }
 
     /** Excludes the events from now on from the events that can be missed. */
@@ -82,7 +80,7 @@ public final class WatchEventLog {
     Optional<BlindSpot.Way> count(ProcessRun receiver, WatchEvent event) {
         seen.add(event.toString());
         repeated.heard(event);
-        if (missed.isEmpty() || quiet) {
+        if (missed.isEmpty()) {
             return Optional.empty();
         }
         var point = missed.get();
@@ -95,7 +93,12 @@ public final class WatchEventLog {
         if (restarts(point) && point.restart() == seen.size() && oldRevision.isPresent()) {
             restart(receiver, new ApiFault.OldView(oldRevision.getAsLong()));
         }
-        return here && !restarts(point) ? Optional.of(point.way()) : Optional.empty();
+        if (!here || restarts(point)) {
+            return Optional.empty();
+        }
+        injected = true;
+        kernel.changed();
+        return Optional.of(point.way());
     }
 
     private static boolean restarts(BlindSpot point) {
@@ -103,6 +106,8 @@ public final class WatchEventLog {
     }
 
     private void restart(ProcessRun receiver, ApiFault old) {
+        injected = true;
+        kernel.changed();
         network.add(old);
         kernel.fork(kernel.driver().process, "the API server catches up", () -> {
             try {

@@ -1,5 +1,8 @@
 package io.operatorlib;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,11 +25,66 @@ public sealed interface ExternalState<E> {
     /**
      * The state is unknown.
      *
-     * @param reason for people, in a few words
-     * @param pending whether the first poll since the start, or since the last external action, has not ended yet. Its
-     *     result triggers a reconcile, so there is nothing to report until then
+     * @param reason for people, in a few words. Programs decide by {@link Observed#whyUnknown}
+     * @param pending whether the first poll since the start, the last external action or the last change of the spec has not
+     *     ended yet. Its result triggers a reconcile, so there is nothing to report until then
      */
     record Unknown<E>(String reason, boolean pending) implements ExternalState<E> {}
+
+    /**
+     * Why a state is unknown, for programs.
+     *
+     * <pre>{@code
+     * boolean refused = seen.whyUnknown(Tenant.class)
+     *         .flatMap(cause -> cause.thrown(LoginException.class))
+     *         .isPresent();
+     * }</pre>
+     *
+     * @param exception what the source has thrown; null if it has not
+     */
+    record Cause(Type type, @Nullable Throwable exception) {
+        /** Exceptions can be each other's causes. */
+        private static final int LONGEST_CHAIN = 16;
+
+        /** The kinds of causes. Later releases may add others. */
+        public enum Type {
+            /** Pending: the first poll has not ended. */
+            NOT_POLLED,
+            /** Pending: no poll has ended since the last external action. */
+            ACTION_RAN,
+            /** Pending: no poll has ended since the spec has changed. */
+            SPEC_CHANGED,
+            /** The poll has exceeded its deadline. */
+            TIMEOUT,
+            /** The source has thrown an exception, or has returned null. */
+            SOURCE_FAILED,
+            /** The source of {@link Controller#reads} has thrown because the last object that it asked for does not exist. */
+            NOT_FOUND,
+            /** The operator may not get an object for {@link Controller#reads}. */
+            FORBIDDEN,
+            /** A request for {@link Controller#reads} has failed in another way. */
+            REQUEST_FAILED
+        }
+
+        /** A cause without an exception. */
+        public static Cause of(Type type) {
+            return new Cause(type, null);
+        }
+
+        /** The cause for a source that has thrown this. */
+        public static Cause of(Throwable exception) {
+            return new Cause(Type.SOURCE_FAILED, exception);
+        }
+
+        /** The exception, or the first of its causes, that has this class. */
+        public <X extends Throwable> Optional<X> thrown(Class<X> wanted) {
+            return Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
+                    .limit(LONGEST_CHAIN)
+                    .filter(wanted::isInstance)
+                    .map(wanted::cast)
+                    .findFirst();
+        }
+    }
 
     /** A known state. */
     static <E> ExternalState<E> known(E value) {

@@ -15,7 +15,8 @@ public interface ExternalStateSource<S, T, E> {
     /**
      * Reads the external state that belongs to one resource.
      *
-     * @param seen the resource, its children and the other external state when the poll begins
+     * @param seen the resource, its children and the other external state when the poll begins. What the controller
+     *     {@linkplain Controller#reads reads} has been read for this spec
      * @return a value with an {@code equals} by value, such as a record: only a changed state triggers a reconcile
      * @throws Exception if the state cannot be read: it is then {@link ExternalState.Unknown} with the exception's message
      */

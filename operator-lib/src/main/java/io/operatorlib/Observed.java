@@ -30,6 +30,7 @@ public final class Observed<S, T> {
     private final Map<Object, List<?>> owned; // by class, or by kind where several have the same class
     private final Map<Object, List<?>> watched;
     private final Map<Class<?>, ExternalState<?>> externalStates;
+    private final Map<Class<?>, ExternalState.Cause> causes;
     private final Set<KindRef> notServed;
     private final Outcome lastOutcome;
     private final Instant now;
@@ -43,6 +44,7 @@ public final class Observed<S, T> {
         this.owned = Map.copyOf(builder.owned);
         this.watched = Map.copyOf(builder.watched);
         this.externalStates = Map.copyOf(builder.externalStates);
+        this.causes = Map.copyOf(builder.causes);
         this.notServed = Set.copyOf(builder.notServed);
         this.lastOutcome = builder.lastOutcome;
         this.now = builder.now;
@@ -192,7 +194,7 @@ public final class Observed<S, T> {
     }
 
     /**
-     * The state of an external system, as it was last polled.
+     * The state of an external system, as it was last polled for this spec.
      *
      * @param type the class with which the controller {@linkplain Controller#polls polls} it
      * @throws IllegalArgumentException if the controller does not poll it
@@ -208,6 +210,25 @@ public final class Observed<S, T> {
                     "the controller of " + kind + " does not poll " + type.getSimpleName() + ": add .polls(...)");
         }
         return (ExternalState<E>) state;
+    }
+
+    /**
+     * Why an {@linkplain #externalState external state} is unknown; empty if it is known.
+     *
+     * <pre>{@code
+     * boolean missing = seen.whyUnknown(Password.class)
+     *         .filter(cause -> cause.type() == ExternalState.Cause.Type.NOT_FOUND)
+     *         .isPresent();
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the controller does not poll it
+     */
+    public Optional<ExternalState.Cause> whyUnknown(Class<?> type) {
+        if (!(externalState(type) instanceof ExternalState.Unknown<?> unknown)) {
+            return Optional.empty();
+        }
+        var usual = unknown.pending() ? ExternalState.Cause.Type.NOT_POLLED : ExternalState.Cause.Type.SOURCE_FAILED;
+        return Optional.of(causes.getOrDefault(type, ExternalState.Cause.of(usual)));
     }
 
     /**
@@ -267,6 +288,7 @@ public final class Observed<S, T> {
         private final Map<Object, List<?>> owned = new LinkedHashMap<>();
         private final Map<Object, List<?>> watched = new LinkedHashMap<>();
         private final Map<Class<?>, ExternalState<?>> externalStates = new LinkedHashMap<>();
+        private final Map<Class<?>, ExternalState.Cause> causes = new LinkedHashMap<>();
         private final Set<KindRef> notServed = new HashSet<>();
         private Outcome lastOutcome = new Outcome.None();
         private Instant now = Instant.EPOCH;
@@ -307,6 +329,20 @@ public final class Observed<S, T> {
         /** Adds the state of an external system. */
         public <E> Builder<S, T> externalState(Class<E> type, ExternalState<E> state) {
             externalStates.put(type, state);
+            causes.remove(type);
+            return this;
+        }
+
+        /**
+         * Adds an unknown state of an external system, with its cause.
+         *
+         * <pre>{@code
+         * builder.externalState(Tenant.class, ExternalState.unknown("refused"), ExternalState.Cause.of(new LoginException()))
+         * }</pre>
+         */
+        public <E> Builder<S, T> externalState(Class<E> type, ExternalState<E> state, ExternalState.Cause cause) {
+            externalStates.put(type, state);
+            causes.put(type, cause);
             return this;
         }
 

@@ -43,7 +43,11 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 .watched(V1PersistentVolumeClaim.class, seen.watched(V1PersistentVolumeClaim.class))
                 .watched(CoreOsOperator.class, seen.watched(CoreOsOperator.class))
                 .watched(RestoreRequest.class, List.of())
-                .externalState(Membership.class, seen.externalState(Membership.class))
+                .externalState(
+                        Membership.class,
+                        seen.externalState(Membership.class),
+                        seen.whyUnknown(Membership.class)
+                                .orElse(ExternalState.Cause.of(ExternalState.Cause.Type.NOT_POLLED)))
                 .externalState(ClusterVersion.class, ExternalState.unknown("this reconciler does not change versions"))
                 .externalState(NamedSecrets.class, ExternalState.known(NamedSecrets.NONE))
                 .externalState(Survivors.class, ExternalState.known(Survivors.NONE))

@@ -27,6 +27,8 @@ public final class StoredObject {
     // weak, so that it costs no memory that anything else needs
     private volatile @Nullable WeakReference<Decoded> decoded;
 
+    private volatile @Nullable Long spec; // only resources with external state need it
+
     private record Decoded(Object type, Object value) {}
 
     private StoredObject(JsonObject json, CompressedText text, @Nullable String problem) {
@@ -93,6 +95,19 @@ public final class StoredObject {
     /** Tells whether it equals another version in everything except the status. */
     public boolean sameButForStatus(StoredObject other) {
         return substance == other.substance;
+    }
+
+    /** A fingerprint of the UID and of everything beside the metadata and the status. */
+    public long specFingerprint() {
+        Long known = spec;
+        if (known == null) {
+            JsonObject json = json();
+            json.remove("status");
+            json.addProperty("metadata", uid);
+            known = Fingerprint.of(json);
+            spec = known;
+        }
+        return known;
     }
 
     /** The size of the stored text, in bytes. */

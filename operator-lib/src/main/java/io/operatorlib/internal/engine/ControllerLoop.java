@@ -222,7 +222,8 @@ final class ControllerLoop<S, T> {
 
     private void reconcile(ReconcileAttempt attempt) throws InterruptedException {
         var because = reasons.take(attempt.key());
-        ReconcileResult result = run(attempt);
+        Duration polls = state.poller.awaitedAfterEdit(attempt.key());
+        ReconcileResult result = polls.isZero() ? run(attempt) : ReconcileResult.of(new End.Delayed(polls));
         if (!attempt.end()) {
             result = reconciler.tookTooLong(attempt, result);
         }

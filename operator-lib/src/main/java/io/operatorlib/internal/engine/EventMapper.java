@@ -63,6 +63,11 @@ final class EventMapper<S, T> {
         }
     }
 
+    private void objectChanged(ResourceKey key, KindRef changed, Change change, String reason) {
+        state.poller.objectChanged(key);
+        add(key, changed, change, reason);
+    }
+
     private void wake(ResourceKey key) {
         if (begun) {
             queue.add(key, Priority.NORMAL);
@@ -99,7 +104,7 @@ final class EventMapper<S, T> {
                 change -> {
                     wakeWaiting(selector.kind(), change);
                     watched.changed(change)
-                            .forEach(key -> add(
+                            .forEach(key -> objectChanged(
                                     key, selector.kind(), change, change.key() + ", which concerns it, has changed"));
                 },
                 () -> servedChanged(caches, selector.kind()));
@@ -154,6 +159,9 @@ final class EventMapper<S, T> {
                 state.poller.track(after.key());
             }
         }
+        if (before != null && !after.sameButForStatus(before)) {
+            state.poller.resourceChanged(before, after);
+        }
         if (before != null && begun && after.sameButForStatus(before)) {
             reasons.note(after.key(), "its status has changed");
             state.repeatedWrites.changed(after.key(), kind, change);
@@ -177,7 +185,7 @@ final class EventMapper<S, T> {
                 key = keyOfUid.get(uid);
             }
             if (key != null) {
-                add(
+                objectChanged(
                         key,
                         kind,
                         change,

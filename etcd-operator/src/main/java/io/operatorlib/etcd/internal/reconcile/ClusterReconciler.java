@@ -136,7 +136,7 @@ public final class ClusterReconciler {
         if (!record.hasFormed()) {
             return bootstrap.armed(map.get(), record, unknown);
         }
-        if (unknown.pending() || unknown.reason().equals(ClusterTls.NOT_READ)) {
+        if (unknown.pending() || ClusterTls.werePendingFor(seen, Membership.class)) {
             return NextSteps.waiting(Plan.withoutStatus(), Reason.ASKING, unknown.reason());
         }
         return new UnreachableCluster(seen, inventory, record, extensions)

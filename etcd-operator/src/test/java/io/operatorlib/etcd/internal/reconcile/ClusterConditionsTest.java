@@ -145,7 +145,7 @@ final class ClusterConditionsTest {
     @Test
     void enabledAuthenticationIsNamed() {
         var cluster = new ClusterFixture(THREE).formed();
-        cluster.membership = ExternalState.unknown(EtcdException.AUTHENTICATION);
+        cluster.failsWith(EtcdException.Reason.AUTHENTICATION, EtcdException.AUTHENTICATION);
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False " + Reason.AUTHENTICATION_ENABLED.code());
         assertThat(cluster.message("Ready")).contains("spec.userSecret");
@@ -155,10 +155,10 @@ final class ClusterConditionsTest {
     @Test
     void anElectionIsNoUnreachableCluster() {
         var cluster = new ClusterFixture(THREE).formed();
-        cluster.membership = ExternalState.unknown(EtcdException.NO_LEADER);
+        cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(cluster.reason("Ready")).isEqualTo("False LeaderUnsettled");
         assertThat(cluster.reason("Available")).isEqualTo("False LeaderUnsettled");
-        cluster.membership = ExternalState.unknown("no answer in time");
+        cluster.failsWith(EtcdException.Reason.NO_ANSWER, EtcdException.NO_LEADER); // the text does not count
         assertThat(cluster.reason("Ready")).isEqualTo("False EtcdUnreachable");
     }
 }

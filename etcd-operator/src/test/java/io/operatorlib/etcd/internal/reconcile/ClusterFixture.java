@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.EtcdException;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -68,6 +69,7 @@ public final class ClusterFixture {
     public Instant now = NOW;
     List<String> alarms = List.of();
     public ExternalState<Membership> membership = ExternalState.unknown("no member serves");
+    private ExternalState.Cause whyNoMembership = ExternalState.Cause.of(ExternalState.Cause.Type.TIMEOUT);
     public ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
     Outcome lastOutcome = new Outcome.None();
     public final List<IssuedSecret> secrets = new ArrayList<>();
@@ -186,7 +188,7 @@ public final class ClusterFixture {
                 .watched(V1PersistentVolumeClaim.class, List.copyOf(claims.values()))
                 .watched(CoreOsOperator.class, coreOsOperators)
                 .watched(RestoreRequest.class, requests)
-                .externalState(Membership.class, membership)
+                .externalState(Membership.class, membership, whyNoMembership)
                 .externalState(ClusterVersion.class, version)
                 .externalState(NamedSecrets.class, named)
                 .externalState(Survivors.class, ExternalState.known(survivors))
@@ -264,5 +266,11 @@ public final class ClusterFixture {
 
     private static void identify(V1ObjectMeta meta) {
         meta.uid("uid-" + meta.getName()).resourceVersion("1");
+    }
+
+    /** The last observation of the membership has failed. */
+    public void failsWith(EtcdException.Reason reason, String message) {
+        membership = ExternalState.unknown(message);
+        whyNoMembership = ExternalState.Cause.of(new EtcdException(reason, message));
     }
 }

@@ -85,7 +85,7 @@ final class RestoreStepsTest {
         cluster.claims.remove("db-b");
         cluster.pods.remove("db-a");
         cluster.pods.remove("db-b");
-        cluster.membership = ExternalState.unknown(EtcdException.NO_LEADER);
+        cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         cluster.survivors = new Survivors(List.of(new Etcd.Survivor(cluster.url("db-c"), 4, 120, 99)));
         var ready = ClusterReconciler.plan(cluster.seen()).conditions().stream()
                 .filter(condition -> condition.type().equals("Ready"))

@@ -1,5 +1,11 @@
 package io.operatorlib.internal.engine.external;
 
+import java.util.Objects;
+import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.ExternalState.Cause;
+import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -38,6 +44,12 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
 
     /** The interval after a poll that could not determine its own. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /**
+     * How long the reconcile of an edit waits for the polls. Most sources answer in this time, so that conditions do not turn
+     * unknown at each edit; a slow one does not hold up the edit.
+     */
+    private static final Duration AWAITED_AFTER_EDIT = Duration.ofSeconds(1);
 
     private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
@@ -90,7 +102,11 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
     /** The external state of a resource, by the names of its types. */
     public Map<String, ExternalState<?>> shown(ResourceKey key) {
         var states = new LinkedHashMap<String, ExternalState<?>>();
-        observations.keySet().forEach(type -> states.put(type.getSimpleName(), shown(key, type)));
+        Optional<StoredObject> resource = observer.selected(key);
+        for (Class<?> type : observations.keySet()) {
+            Polled polled = resource.map(stored -> shown(stored, type)).orElse(Polled.NOT_YET);
+            states.put(type.getSimpleName(), polled.state());
+        }
         return states;
     }
 
@@ -100,8 +116,49 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
                 .anyMatch(state -> state instanceof ExternalState.Unknown<?> unknown && unknown.pending());
     }
 
-    public ExternalState<?> shown(ResourceKey key, Class<?> type) {
-        return table.shown(new Slot(key, type));
+    public Polled shown(StoredObject resource, Class<?> type) {
+        return table.shown(new Slot(resource.key(), type), resource.specFingerprint());
+    }
+
+    /** Polls again what may depend on a change of a resource, other than one of its status. */
+    public void resourceChanged(StoredObject before, StoredObject after) {
+        if (observations.isEmpty()) {
+            return;
+        }
+        long now = scheduler.nanoTime();
+        if (before.specFingerprint() != after.specFingerprint()) {
+            allSlots(after.key()).forEach(slot -> table.edited(slot, now));
+        } else if (!labelsAndAnnotations(before).equals(labelsAndAnnotations(after))) {
+            allSlots(after.key()).forEach(slot -> table.inputChanged(slot, now));
+        }
+        gate.open();
+    }
+
+    private static List<JsonObject> labelsAndAnnotations(StoredObject resource) {
+        JsonObject metadata = Json.object(resource.json(), "metadata");
+        return List.of(Json.object(metadata, "labels"), Json.object(metadata, "annotations"));
+    }
+
+    /** Repeats the failed polls of a resource, because an object that it owns or watches has changed. */
+    public void objectChanged(ResourceKey key) {
+        if (!observations.isEmpty()) {
+            long now = scheduler.nanoTime();
+            allSlots(key).forEach(slot -> table.retryIfFailed(slot, now));
+            gate.open();
+        }
+    }
+
+    /** How long a reconcile should still wait for the polls after an edit. The end of each of them triggers a reconcile. */
+    public Duration awaitedAfterEdit(ResourceKey key) {
+        long now = scheduler.nanoTime();
+        return Duration.ofNanos(allSlots(key)
+                .flatMap(slot -> table.editedAt(slot).stream())
+                .mapToLong(edited -> edited + AWAITED_AFTER_EDIT.toNanos() - now)
+                .reduce(0, Math::max));
+    }
+
+    private Stream<Slot> allSlots(ResourceKey key) {
+        return observations.keySet().stream().map(type -> new Slot(key, type));
     }
 
     public void track(ResourceKey key) {
@@ -244,29 +301,60 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
 
     private void poll(Poll poll) {
         Slot slot = poll.slot();
-        var observation = observations.get(slot.type());
+        Optional<StoredObject> resource = observer.selected(slot.key());
+        if (resource.isEmpty() || awaitsReads(slot, resource.get())) {
+            table.postpone(poll, scheduler.nanoTime() + RETRY_INTERVAL.toNanos());
+            if (resource.isPresent() && !awaitsReads(slot, resource.get())) {
+                table.resume(slot, scheduler.nanoTime()); // they have ended in between
+            }
+        } else {
+            poll(poll, resource.get());
+        }
+        gate.open();
+    }
+
+    /** Objects that a resource names are read first, because they often have the credentials for an external system. */
+    private boolean awaitsReads(Slot slot, StoredObject resource) {
+        return changeable.contains(slot.type())
+                && observations.keySet().stream()
+                        .anyMatch(type -> !changeable.contains(type)
+                                && shown(resource, type).isPending());
+    }
+
+    private void poll(Poll poll, StoredObject resource) {
+        Slot slot = poll.slot();
+        var observation = Objects.requireNonNull(observations.get(slot.type()), "a slot has a source");
+        poll.sees(resource.specFingerprint());
         @Nullable Observed<S, T> seen = null;
-        ExternalState<?> state;
+        Polled state;
         try {
-            seen = observer.read(slot.key(), outcomes.of(slot.key()), this::shown)
-                    .orElse(null);
-            state = seen == null || observation == null
-                    ? ExternalState.unknown("the resource does not exist")
-                    : known(observer.poll(observation, seen));
+            seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
+            state = observer.poll(observation, seen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            state = ExternalState.unknown("interrupted");
-        } catch (Exception e) {
-            scheduler.caught("the observation of " + slot.type().getSimpleName() + " of " + slot.key(), e);
-            state = ExternalState.unknown(e.getMessage() == null ? e.toString() : e.getMessage());
+            state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
         }
-        Duration interval = seen == null || observation == null ? RETRY_INTERVAL : interval(observation, seen);
+        Optional.ofNullable(state.cause())
+                .map(Cause::exception)
+                .ifPresent(e ->
+                        scheduler.caught("the observation of " + slot.type().getSimpleName() + " of " + slot.key(), e));
+        ended(poll, state, seen == null ? RETRY_INTERVAL : interval(observation, seen));
+    }
+
+    private void ended(Poll poll, Polled state, Duration interval) {
+        Slot slot = poll.slot();
         long now = scheduler.nanoTime();
-        switch (table.end(poll, state, interval, now)) {
+        var change = table.end(poll, state, interval, now);
+        if (!changeable.contains(slot.type())) {
+            slots(slot.key()).forEach(other -> table.resume(other, now));
+        }
+        switch (change) {
             case CHANGED -> {
-                slots(slot.key())
-                        .filter(other -> !other.equals(slot) && changeable.contains(slot.type()))
-                        .forEach(other -> table.actionsHadEffect(other, now));
+                allSlots(slot.key())
+                        .filter(other -> !other.equals(slot))
+                        .forEach(other -> stateChanged(slot, state, other, now));
                 scheduler.externalStateChanged(slot.type().getSimpleName() + " of " + slot.key());
                 changed.accept(slot.key());
             }
@@ -274,18 +362,25 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
             case SAME_AFTER_ACTION -> sameAfterAction.accept(slot.key());
             case NONE -> {}
         }
-        gate.open();
     }
 
-    private static <E> ExternalState<E> known(@Nullable E value) {
-        return value == null ? ExternalState.unknown("the source gave no answer") : ExternalState.known(value);
+    /** What a changed state means for another one of the same resource. */
+    private void stateChanged(Slot slot, Polled state, Slot other, long now) {
+        if (changeable.contains(slot.type()) && changeable.contains(other.type())) {
+            table.actionsHadEffect(other, now);
+        }
+        if (state.isKnown() && !changeable.contains(slot.type())) {
+            table.inputChanged(other, now);
+        } else if (state.isKnown()) {
+            table.retryIfFailed(other, now);
+        }
     }
 
     private static <S, T> Duration interval(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) {
         try {
             Duration interval = observation.interval().apply(seen);
             return interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             LOG.warn(
                     "the polling interval could not be determined fact={}",
                     observation.type().getSimpleName(),

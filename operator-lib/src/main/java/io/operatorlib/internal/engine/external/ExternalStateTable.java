@@ -1,6 +1,9 @@
 package io.operatorlib.internal.engine.external;
 
-import io.operatorlib.ExternalState;
+import static io.operatorlib.internal.engine.observe.Polled.AFTER_ACTION;
+import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;
+import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.DelayQueue;
@@ -23,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> Each {@link Slot} is {@code due → in flight → shown}, and due again after its interval. An external
  * action on the resource makes its state unknown. The result of a poll that is in flight at that moment is discarded.
  * The next poll begins as soon as the action has ended, or after a growing delay while actions change no state of the
- * resource. If a poll exceeds its deadline, the state is unknown and a late result is ignored.
+ * resource. If a poll exceeds its deadline, the state is unknown and a late result is ignored. A slot is due early
+ * after an external event, an edit of the spec, or a change of another input.
  *
- * <p><b>Guarantees.</b> A known state comes from a poll that began after the last action had ended. At most one poll of
+ * <p><b>Guarantees.</b> A known state comes from a poll that began after the last action had ended. The result of a poll is
+ * shown only with the spec that the poll has seen. At most one poll of
  * a slot is in flight, not counting overdue ones.
  *
  * <p><b>Limits.</b> {@link #PARALLEL} polls are in flight at a time. {@link #STUCK} polls may hang after their
@@ -41,8 +46,8 @@ final class ExternalStateTable {
     /** While successive actions change nothing, each one waits longer for its poll, like a failed step. */
     private static final Backoff INEFFECTIVE_ACTIONS = Backoff.RECONCILE;
 
-    static final ExternalState<?> NOT_YET = ExternalState.pending("not polled yet");
-    static final ExternalState<?> AFTER_ACTION = ExternalState.pending("not polled since the last action");
+    /** A changed input is used at once, but one that always changes costs a poll in ten seconds. */
+    private static final Backoff CHANGING_INPUTS = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
 
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
@@ -59,6 +64,8 @@ final class ExternalStateTable {
         private final long began;
         private final long deadline;
         private boolean overdue;
+        private boolean inputChanged;
+        private volatile @Nullable Long spec;
         private volatile Scheduler.@Nullable Task task;
 
         private Poll(Slot slot, long actions, long began, long deadline) {
@@ -70,6 +77,10 @@ final class ExternalStateTable {
 
         Slot slot() {
             return slot;
+        }
+
+        void sees(long specFingerprint) {
+            spec = specFingerprint;
         }
 
         void runsIn(Scheduler.Task thread) {
@@ -93,8 +104,8 @@ final class ExternalStateTable {
 
     private static final class Entry {
         private final Duration deadline;
-        private ExternalState<?> shown = NOT_YET;
-        private ExternalState<?> before = NOT_YET; // the state before the last action
+        private Polled shown = NOT_YET;
+        private Polled before = NOT_YET; // the state before the last action
         private boolean acting;
         private long actions;
         private int ineffectiveActions; // in a row, each with a poll between them
@@ -103,7 +114,13 @@ final class ExternalStateTable {
         private boolean reports; // the next poll causes a reconcile whatever it finds
         private long began; // of the last poll that has ended
         private long ended;
-        private @Nullable Long refreshBy; // the latest time for the next poll, after an external event
+        private @Nullable Long spec; // the fingerprint of the spec that the last poll has seen
+        private @Nullable Long refreshBy; // the latest time for the next poll
+        private boolean refreshReports; // that poll causes a reconcile whatever it finds
+        private @Nullable Long editedAt; // of the first edit that no poll has seen
+        private boolean postponed;
+        private int changedInputs; // in quick succession
+        private long inputChangedAt;
         private @Nullable Poll poll;
 
         private Entry(Duration deadline) {
@@ -124,9 +141,13 @@ final class ExternalStateTable {
         due.remove(slot);
     }
 
-    synchronized ExternalState<?> shown(Slot slot) {
+    /** The state for a resource whose spec has this fingerprint. */
+    synchronized Polled shown(Slot slot, long spec) {
         var entry = entries.get(slot);
-        return entry == null ? NOT_YET : entry.shown;
+        if (entry == null) {
+            return NOT_YET;
+        }
+        return entry.shown.isPending() || entry.spec == null || entry.spec == spec ? entry.shown : Polled.AFTER_EDIT;
     }
 
     /**
@@ -189,8 +210,8 @@ final class ExternalStateTable {
         return entry.polls == 1 && differs(entry, entry.shown) ? Effect.PERHAPS : Effect.NOT_SHOWN;
     }
 
-    private static boolean differs(Entry entry, ExternalState<?> state) {
-        return entry.before.known().isPresent() && state.known().isPresent() && !state.equals(entry.before);
+    private static boolean differs(Entry entry, Polled state) {
+        return entry.before.isKnown() && state.isKnown() && !state.equals(entry.before);
     }
 
     /** Tells whether the last poll of a slot began at that time or later. */
@@ -213,11 +234,73 @@ final class ExternalStateTable {
     /** As {@link #pollAndReport}, but a poll in flight does not count: it may have read the state before the event. */
     synchronized void refresh(Slot slot, long at) {
         var entry = entries.get(slot);
-        if (entry != null && entry.refreshBy == null) {
+        if (entry != null) {
+            entry.refreshReports = true;
+            pollBy(entry, slot, at);
+        }
+    }
+
+    private void pollBy(Entry entry, Slot slot, long at) {
+        if (entry.refreshBy == null || at - entry.refreshBy < 0) {
             entry.refreshBy = at;
             if (entry.poll == null && !entry.acting) {
                 due.putIfEarlier(slot, at);
             }
+        }
+    }
+
+    /** Polls a slot at once, because the spec has changed. */
+    synchronized void edited(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null && entry.editedAt == null) {
+            entry.editedAt = now;
+        }
+        refresh(slot, now);
+    }
+
+    /** The time of the first edit for which a slot has not been polled; empty if there is none. */
+    synchronized Optional<Long> editedAt(Slot slot) {
+        return Optional.ofNullable(entries.get(slot)).map(entry -> entry.editedAt);
+    }
+
+    /** Polls a slot early, because something has changed that its source may use. */
+    synchronized void inputChanged(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry == null) {
+            return;
+        }
+        if (entry.refreshBy == null) {
+            boolean calm = now - entry.inputChangedAt > 2 * CHANGING_INPUTS.cap().toNanos();
+            entry.changedInputs = calm ? 1 : entry.changedInputs + 1;
+            entry.inputChangedAt = now;
+        }
+        pollBy(entry, slot, now + CHANGING_INPUTS.delay(entry.changedInputs).toNanos());
+    }
+
+    /** As {@link #inputChanged}, if the last poll has failed or the one in flight fails. */
+    synchronized void retryIfFailed(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null && entry.poll != null) {
+            entry.poll.inputChanged = true;
+        } else if (entry != null && entry.shown.hasFailed()) {
+            inputChanged(slot, now);
+        }
+    }
+
+    /** Ends a poll that has not called its source. The next one begins at {@link #resume}, or else at that time. */
+    synchronized void postpone(Poll poll, long until) {
+        var entry = finish(poll);
+        if (entry != null) {
+            entry.postponed = true;
+            pollBy(entry, poll.slot, until);
+            dueUnlessInFlight(entry, poll.slot, until);
+        }
+    }
+
+    synchronized void resume(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null && entry.postponed) {
+            pollBy(entry, slot, now);
         }
     }
 
@@ -249,7 +332,9 @@ final class ExternalStateTable {
             var entry = Objects.requireNonNull(entries.get(slot), "a slot that is due is tracked");
             var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos());
             entry.poll = poll;
-            entry.reports |= entry.refreshBy != null;
+            entry.reports |= entry.refreshReports;
+            entry.refreshReports = false;
+            entry.postponed = false;
             entry.refreshBy = null;
             inFlight.add(poll);
             return poll;
@@ -267,18 +352,27 @@ final class ExternalStateTable {
         CHANGED
     }
 
-    /** Stores the result of a poll. */
-    synchronized Change end(Poll poll, ExternalState<?> state, Duration interval, long now) {
+    /** Takes a poll out of flight. Returns its entry; null if its result does not count. */
+    private @Nullable Entry finish(Poll poll) {
         if (poll.overdue) {
             stuck--;
-            return Change.NONE;
+            return null;
         }
         inFlight.remove(poll);
         var entry = entries.get(poll.slot);
         if (entry == null || entry.poll != poll) {
-            return Change.NONE; // the resource no longer exists, or another one has taken its name
+            return null; // the resource no longer exists, or another one has taken its name
         }
         entry.poll = null;
+        return entry;
+    }
+
+    /** Stores the result of a poll. */
+    synchronized Change end(Poll poll, Polled state, Duration interval, long now) {
+        var entry = finish(poll);
+        if (entry == null) {
+            return Change.NONE;
+        }
         entry.ended = now;
         if (entry.actions != poll.actions) {
             dueUnlessInFlight(entry, poll.slot, now);
@@ -288,7 +382,7 @@ final class ExternalStateTable {
         entry.began = poll.began;
         entry.polls++;
         entry.showsEffect |= entry.polls > 1 && state.equals(entry.shown) && differs(entry, state);
-        Change change = show(entry, state);
+        Change change = show(entry, poll, state, now);
         entry.ineffectiveActions = change == Change.SAME_AFTER_ACTION ? entry.ineffectiveActions + 1 : 0;
         return reported(entry, change);
     }
@@ -313,8 +407,8 @@ final class ExternalStateTable {
                     entry.poll = null;
                     entry.ended = now;
                     dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
-                    var unknown = ExternalState.unknown("no answer within " + entry.deadline.toMillis() + " ms");
-                    changed = reported(entry, show(entry, unknown)) != Change.NONE;
+                    var unknown = Polled.failed("no answer within " + entry.deadline.toMillis() + " ms", Cause.Type.TIMEOUT);
+                    changed = reported(entry, show(entry, poll, unknown, now)) != Change.NONE;
                 }
                 late.add(new Late(poll, changed));
             }
@@ -322,10 +416,17 @@ final class ExternalStateTable {
         return late;
     }
 
-    private static Change show(Entry entry, ExternalState<?> state) {
+    private Change show(Entry entry, Poll poll, Polled state, long now) {
         boolean same = state.equals(entry.shown);
         boolean sameAgain = entry.shown.equals(AFTER_ACTION) && state.equals(entry.before);
         entry.shown = state;
+        entry.spec = poll.spec;
+        if (!entry.refreshReports) {
+            entry.editedAt = null;
+        }
+        if (poll.inputChanged) {
+            retryIfFailed(poll.slot, now);
+        }
         if (same) {
             return Change.NONE;
         }

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Makes observations: what the caches hold for one resource, for its reconciler and its sources of external state. */
 public final class Observer<S, T> {
@@ -57,7 +56,7 @@ public final class Observer<S, T> {
     /** Gives the external state of a resource, by its type. */
     @FunctionalInterface
     public interface ExternalStates {
-        ExternalState<?> of(ResourceKey key, Class<?> type);
+        Polled of(StoredObject resource, Class<?> type);
     }
 
     /**
@@ -75,8 +74,8 @@ public final class Observer<S, T> {
     }
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
-    public Optional<Observed<S, T>> read(ResourceKey key, Outcome lastOutcome, ExternalStates states) {
-        return selected(key).map(stored -> observed(stored, stored::json, lastOutcome, states));
+    public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states) {
+        return observed(resource, resource::json, lastOutcome, states);
     }
 
     /** The resource, if it exists and its namespace is selected. */
@@ -93,11 +92,11 @@ public final class Observer<S, T> {
 
     /** Reads external state, or objects that the resource names. */
     @SuppressWarnings("unchecked") // a controller's sources are for its own resources
-    public @Nullable Object poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
+    public Polled poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
         ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(observation);
         return source instanceof ReferencedObjects<?, ?, ?, ?> objects
                 ? ((ReferencedObjects<S, T, ?, ?>) objects).read(seen, client, reader.codec())
-                : source.poll(seen);
+                : Polled.answer(source.poll(seen));
     }
 
     /** The metadata of a resource; empty if it does not exist. */
@@ -122,7 +121,7 @@ public final class Observer<S, T> {
         controller
                 .observations()
                 .forEach(observed ->
-                        addExternalState(builder, observed.type(), states.of(stored.key(), observed.type())));
+                        addExternalState(builder, observed.type(), states.of(stored, observed.type())));
         return builder.build();
     }
 
@@ -197,8 +196,14 @@ public final class Observer<S, T> {
 
     @SuppressWarnings("unchecked") // the controller's methods keep the class and the source of one type
     private static <S, T, E> void addExternalState(
-            Observed.Builder<S, T> builder, Class<E> type, ExternalState<?> state) {
-        builder.externalState(type, (ExternalState<E>) state);
+            Observed.Builder<S, T> builder, Class<E> type, Polled polled) {
+        var state = (ExternalState<E>) polled.state();
+        ExternalState.Cause cause = polled.cause();
+        if (cause == null) {
+            builder.externalState(type, state);
+        } else {
+            builder.externalState(type, state, cause);
+        }
     }
 
     /** What the cache keeps of each selected object. */

@@ -1,5 +1,11 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.ExternalState.Cause.Type;
+import com.google.gson.JsonObject;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
+import java.util.Optional;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
@@ -26,11 +32,31 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
     }
 
     /** Reads the objects that a resource names. */
-    E read(Observed<S, T> seen, KubeClient client, Codec codec) throws Exception {
-        return source.read(
-                seen,
-                name -> client.find(kind(), new ResourceKey(seen.meta().namespace(), name))
-                        .map(json -> ObjectCodec.decode(codec, selection, json)));
+    Polled read(Observed<S, T> seen, KubeClient client, Codec codec) throws InterruptedException {
+        var failure = new AtomicReference<>(Type.SOURCE_FAILED); // what an exception means after the last request
+        try {
+            return Polled.answer(source.read(seen, name -> {
+                Optional<JsonObject> found =
+                        find(client, new ResourceKey(seen.meta().namespace(), name), failure);
+                return found.map(json -> ObjectCodec.decode(codec, selection, json));
+            }));
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            return Polled.failed(Objects.requireNonNull(failure.get()), e);
+        }
+    }
+
+    private Optional<JsonObject> find(KubeClient client, ResourceKey key, AtomicReference<Type> failure) {
+        failure.set(Type.REQUEST_FAILED);
+        try {
+            Optional<JsonObject> found = client.find(kind(), key);
+            failure.set(found.isEmpty() ? Type.NOT_FOUND : Type.SOURCE_FAILED);
+            return found;
+        } catch (ApiException e) {
+            failure.set(e.code() == 403 ? Type.FORBIDDEN : Type.REQUEST_FAILED);
+            throw e;
+        }
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.operatorlib.etcd.internal.cluster.client;
 
+import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Set;
+import io.operatorlib.etcd.Membership;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -9,7 +14,28 @@ import java.util.concurrent.TimeUnit;
 
 /** The alarms of a cluster. A snapshot has those of its members, which later belong to members that do not exist. */
 public final class Alarms {
+    /** The status of a member has its alarms among its errors, as {@code AlarmMember} messages in Protobuf's text format. */
+    private static final Pattern ALARM = Pattern.compile("\\balarm:\\s*(NOSPACE|CORRUPT)\\b");
+
+    /** The types of alarms, by etcd's names. */
+    public enum Type {
+        NOSPACE,
+        CORRUPT
+    }
+
     private Alarms() {}
+
+    /** The alarms that a member reports; none if it does not answer. */
+    public static Set<Type> of(Membership.Member member) {
+        if (!(member.health() instanceof Membership.Serving serving)) {
+            return Set.of();
+        }
+        return serving.errors().stream()
+                .map(ALARM::matcher)
+                .filter(Matcher::find)
+                .map(alarm -> Type.valueOf(alarm.group(1)))
+                .collect(Collectors.toUnmodifiableSet());
+    }
 
     /**
      * Clears each alarm by the ID of the member that raised it: another ID would have no effect.

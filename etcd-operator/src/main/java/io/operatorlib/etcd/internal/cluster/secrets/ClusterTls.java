@@ -24,6 +24,11 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
 
     private static final int TRUST_BYTES = 8;
 
+    /** The cause of a failed observation for which etcd was not asked, because the Secrets {@linkplain #isPending are pending}. */
+    public static final class NotReadException extends Exception {
+        private static final long serialVersionUID = 1;
+    }
+
     public ClusterTls {
         problems = List.copyOf(problems);
     }
@@ -61,6 +66,13 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
     /** Tells whether the Secrets that the spec names have not been read since the start of the operator, or since an edit. */
     public static boolean isPending(Observed<ClusterSpec, ?> seen) {
         return named(seen) instanceof ExternalState.Unknown<NamedSecrets> unknown && unknown.pending();
+    }
+
+    /** Tells whether the source of an external state has not asked etcd, because the Secrets were pending. */
+    public static boolean werePendingFor(Observed<ClusterSpec, ?> seen, Class<?> state) {
+        return seen.whyUnknown(state)
+                .flatMap(cause -> cause.thrown(NotReadException.class))
+                .isPresent();
     }
 
     /** The Secrets that the spec names now. */

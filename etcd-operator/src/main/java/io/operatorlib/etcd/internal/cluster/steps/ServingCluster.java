@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -173,7 +174,7 @@ public final class ServingCluster {
 
     /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
     private boolean isCorrupt() {
-        return reportedErrors().contains("CORRUPT");
+        return membership.members().stream().anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
     }
 
     private String reportedErrors() {

@@ -62,7 +62,7 @@ public final class UnreachableCluster {
         }
         plan = corrected(plan);
         var members = record.hasFormed() ? record.formed() : record.seeds();
-        if (membership.reason().equals(EtcdException.AUTHENTICATION)) {
+        if (failedWith(EtcdException.Reason.AUTHENTICATION)) {
             return NextSteps.blocked(
                             plan,
                             Reason.AUTHENTICATION_ENABLED,
@@ -80,6 +80,13 @@ public final class UnreachableCluster {
                 .withRecord(record)
                 .withTarget(target)
                 .withRollout(rollout);
+    }
+
+    private boolean failedWith(EtcdException.Reason reason) {
+        return seen.whyUnknown(Membership.class)
+                .flatMap(cause -> cause.thrown(EtcdException.class))
+                .filter(failure -> failure.reason() == reason)
+                .isPresent();
     }
 
     /** Gives pods that cannot run the settings of the spec, if these are others: a mistake in the spec has been corrected. */
@@ -151,7 +158,7 @@ public final class UnreachableCluster {
                                     + ". No member has run yet: correct the spec, and the cluster is bootstrapped again"
                             : trouble);
         }
-        if (record.hasFormed() && why.equals(EtcdException.NO_LEADER)) {
+        if (record.hasFormed() && failedWith(EtcdException.Reason.NO_LEADER)) {
             return NextSteps.waiting(plan, Reason.LEADER_UNSETTLED, why + ": they elect one, if they reach each other");
         }
         return record.hasFormed()

@@ -49,7 +49,7 @@ final class ClusterRolloutTest {
     @Test
     void theStatusShowsTheProgressAlsoWhileEtcdDoesNotAnswer() {
         var cluster = running().edited(NEW);
-        cluster.membership = ExternalState.unknown(EtcdException.NO_LEADER);
+        cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(Objects.requireNonNull(
                                 Objects.requireNonNull(cluster.plan().status()).rollout())
                         .progress())

@@ -1,0 +1,70 @@
+package io.operatorlib.internal.engine.observe;
+
+import io.operatorlib.ExternalState;
+import io.operatorlib.ExternalState.Cause;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An external state, with its cause if it is unknown. Two failures are equal if they have the same message, type and class of
+ * exception, so that a repeated one causes no reconcile.
+ */
+public record Polled(ExternalState<?> state, @Nullable Cause cause) {
+    public static final Polled NOT_YET = pending("not polled yet", Cause.Type.NOT_POLLED);
+    public static final Polled AFTER_ACTION = pending("not polled since the last action", Cause.Type.ACTION_RAN);
+    public static final Polled AFTER_EDIT = pending("not polled since the spec has changed", Cause.Type.SPEC_CHANGED);
+
+    private static Polled pending(String reason, Cause.Type type) {
+        return new Polled(ExternalState.pending(reason), Cause.of(type));
+    }
+
+    /** What a source has returned. */
+    static Polled answer(@Nullable Object value) {
+        return value == null
+                ? failed("the source gave no answer", Cause.Type.SOURCE_FAILED)
+                : new Polled(ExternalState.known(value), null);
+    }
+
+    public static Polled failed(String reason, Cause.Type type) {
+        return new Polled(ExternalState.unknown(reason), Cause.of(type));
+    }
+
+    public static Polled failed(Cause.Type type, Throwable why) {
+        return new Polled(
+                ExternalState.unknown(why.getMessage() == null ? why.toString() : why.getMessage()),
+                new Cause(type, why));
+    }
+
+    public boolean isKnown() {
+        return state instanceof ExternalState.Known;
+    }
+
+    public boolean isPending() {
+        return state instanceof ExternalState.Unknown<?> unknown && unknown.pending();
+    }
+
+    public boolean hasFailed() {
+        return !isKnown() && !isPending();
+    }
+
+    private List<Object> kindOfCause() {
+        if (cause == null) {
+            return List.of();
+        }
+        Throwable thrown = cause.exception();
+        return thrown == null ? List.of(cause.type()) : List.of(cause.type(), thrown.getClass());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Polled polled
+                && state.equals(polled.state)
+                && kindOfCause().equals(polled.kindOfCause());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(state, kindOfCause());
+    }
+}

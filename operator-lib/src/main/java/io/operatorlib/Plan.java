@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The library carries out the steps in order and stops at the first one that fails. Then it writes the status, if it
  * has changed.
  *
- * @param status the new status; null reports the conditions only. A plan without a status and conditions leaves the
- *     stored status unchanged
+ * @param status the new status; null leaves the stored fields unchanged. Fields and conditions that others have
+ *     written stay in either case
  * @param steps in order
  * @param conditions one of each type
  * @param notes the Kubernetes Events
@@ -61,7 +62,7 @@ public record Plan<T>(
         return new Plan<>(status, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
 
-    /** A plan that reports no status, or only conditions. */
+    /** A plan that leaves the fields of the status as they are. It can still report conditions. */
     public static <T> Plan<T> withoutStatus() {
         return new Plan<>(null, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
@@ -77,7 +78,8 @@ public record Plan<T>(
 
     /**
      * Creates or updates an object by server-side apply. The object gets the fields given here, and loses those that an
-     * earlier apply has set and this one does not. Fields that others have set stay.
+     * earlier apply has set and this one does not. Fields that others have set stay. The first apply also removes the
+     * fields that the operator has created or patched before. If another owner controls the object, the step fails.
      *
      * @throws IllegalArgumentException if the object was read from the API rather than built: fields that its class
      *     does not know would be removed
@@ -114,7 +116,10 @@ public record Plan<T>(
         return patch(observed, Map.of("metadata", Map.of("labels", label)));
     }
 
-    /** Deletes an observed object, but not another one that has taken its name since. */
+    /**
+     * Deletes an observed object, but not another one that has taken its name since. Kubernetes then deletes the objects that
+     * it owns, such as the pods of a Job.
+     */
     public Plan<T> delete(KubernetesObject observed) {
         return then(new Step.Delete(target(observed), null, null));
     }
@@ -128,6 +133,13 @@ public record Plan<T>(
     /** Deletes an observed object with this grace period. */
     public Plan<T> delete(KubernetesObject observed, Duration grace) {
         return then(new Step.Delete(target(observed), null, grace));
+    }
+
+    /** Deletes an observed object, and chooses what happens to the objects that it owns. */
+    public Plan<T> delete(KubernetesObject observed, DeletionPropagation propagation) {
+        return propagation == DeletionPropagation.BACKGROUND
+                ? delete(observed)
+                : then(new Step.DeleteWithPropagation(target(observed), Objects.requireNonNull(propagation)));
     }
 
     /**
@@ -151,6 +163,33 @@ public record Plan<T>(
     /** Adds a step. */
     public Plan<T> then(Step step) {
         return new Plan<>(status, plus(steps, step), conditions, notes, finalizers, requeueAfter);
+    }
+
+    /**
+     * Joins another plan to this one, so that each part of a reconciler can make its own:
+     *
+     * <pre>{@code
+     * return Plan.of(status).and(database(seen)).and(webServer(seen));
+     * }</pre>
+     *
+     * <p>The steps of the other plan come after these. Its status, if it has one, and its conditions replace these. The
+     * result has the Events and finalizers of both, and the earlier time to reconcile again.
+     */
+    public Plan<T> and(Plan<? extends T> other) {
+        var allConditions = new ArrayList<>(conditions);
+        other.conditions.forEach(
+                added -> allConditions.removeIf(own -> own.type().equals(added.type())));
+        allConditions.addAll(other.conditions);
+        return new Plan<>(
+                other.status == null ? status : other.status,
+                Stream.concat(steps.stream(), other.steps.stream()).toList(),
+                allConditions,
+                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
+                Stream.concat(finalizers.stream(), other.finalizers.stream())
+                        .distinct()
+                        .toList(),
+                Stream.concat(requeueAfter.stream(), other.requeueAfter.stream())
+                        .min(Duration::compareTo));
     }
 
     /**

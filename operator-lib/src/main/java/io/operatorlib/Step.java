@@ -23,7 +23,8 @@ public sealed interface Step {
     record PatchItems(Target target, Map<String, ?> patch) implements Step {}
 
     /**
-     * Deletes the object with that UID and, where given, that resource version. An object that is gone is a success.
+     * Deletes the object with that UID and, where given, that resource version. An object that is gone is a success. The
+     * objects that it owns are deleted in the background.
      *
      * @param grace the grace period; null for the object's own
      */
@@ -31,6 +32,9 @@ public sealed interface Step {
             Target target,
             @Nullable String resourceVersion,
             @Nullable Duration grace) implements Step {}
+
+    /** Like {@link Delete}, with another fate for the objects that it owns. */
+    record DeleteWithPropagation(Target target, DeletionPropagation propagation) implements Step {}
 
     /** Runs an {@link ExternalAction}. */
     @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name

@@ -1,11 +1,11 @@
 package io.operatorlib.conversion;
 
-import io.operatorlib.internal.json.StableOrder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.StableOrder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

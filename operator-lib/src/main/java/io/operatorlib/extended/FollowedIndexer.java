@@ -1,7 +1,5 @@
 package io.operatorlib.extended;
 
-import java.util.TreeMap;
-import java.util.Collections;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.informer.cache.Caches;
 import io.kubernetes.client.informer.cache.Indexer;
@@ -9,9 +7,11 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.json.CodecException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1PersistentVolume;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -115,7 +116,7 @@ public final class EtcdAdmin {
     }
 
     public void delete(String name) {
-        client.delete(CLUSTERS, key(name), DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.BACKGROUND));
+        client.delete(CLUSTERS, key(name), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
     }
 
     /** Deletes a cluster, and kills its pods without a grace period. */
@@ -130,7 +131,7 @@ public final class EtcdAdmin {
     }
 
     public void deletePod(String name) {
-        client.delete(PODS, key(name), DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.BACKGROUND));
+        client.delete(PODS, key(name), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
     }
 
     /** Deletes the data of a member: its pod, and its volume claim if it has one. */

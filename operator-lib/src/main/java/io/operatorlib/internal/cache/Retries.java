@@ -108,7 +108,8 @@ final class Retries {
         Duration wait = own.compareTo(atLeast) < 0 ? atLeast.plus(own) : own;
         long since = health.healthy() ? scheduler.nanoTime() : health.since();
         // a failure tells nothing about whether the kind is served
-        health = new InformerHealth(query.kind().toString(), synced, failures, verb + ": " + why, health.absent(), since);
+        health = new InformerHealth(
+                query.kind().toString(), synced, failures, verb + ": " + why, health.absent(), since);
         // the API server asks the first client of a new CRD to wait while it fills its cache
         boolean expected = !synced && failures == 1 && !atLeast.isZero();
         LOG.atLevel(expected ? Level.INFO : Level.WARN)

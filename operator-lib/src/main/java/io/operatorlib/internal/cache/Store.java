@@ -220,12 +220,15 @@ public final class Store {
         }
     }
 
-    // The next server-side apply is compared with the entries of earlier ones, and a status write keeps what others have
+    // The next server-side apply is compared with the entries of earlier ones, and a status write keeps what others
+    // have
     // written. The other entries are not needed, and are often half of an object.
     private void dropUpdateEntries(JsonObject json) {
         if (Json.at(json, "metadata", "managedFields") instanceof JsonArray entries) {
-            entries.asList().removeIf(entry -> !Json.text(entry, "operation").equals("Apply")
-                    && !(projection == Projection.WITH_STATUS_MANAGERS && Json.text(entry, "subresource").equals("status")));
+            entries.asList()
+                    .removeIf(entry -> !Json.text(entry, "operation").equals("Apply")
+                            && !(projection == Projection.WITH_STATUS_MANAGERS
+                                    && Json.text(entry, "subresource").equals("status")));
         }
     }
 

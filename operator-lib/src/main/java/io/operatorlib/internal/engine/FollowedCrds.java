@@ -85,7 +85,8 @@ final class FollowedCrds {
             public void complete() throws InterruptedException {
                 for (Caches.KindCache cache : caches.holding(kind)) {
                     for (Informer informer : cache.informers()) {
-                        // after a change of the CRD the API server sends the same version of an object with other fields
+                        // after a change of the CRD the API server sends the same version of an object with other
+                        // fields
                         informer.awaitRelisted(informer.relist(), LISTED);
                     }
                 }

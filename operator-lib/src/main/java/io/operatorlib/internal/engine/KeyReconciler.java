@@ -10,6 +10,7 @@ import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -37,9 +38,12 @@ import org.jspecify.annotations.Nullable;
  * steps → write the status → write Events.
  *
  * <p><b>Guarantees.</b> No plan is based on a state older than our own writes. A reconciler that throws affects only
- * its own key. The status shows the outcome, also if there was no plan.
+ * its own key. The status shows the outcome, also if there was no plan. Where it cannot, a failure is a Warning Event.
  */
 final class KeyReconciler<S, T> {
+    /** A failure of the API server that has passed before this many attempts is not worth an Event. */
+    private static final int LASTING = 3;
+
     private final Kind<S, T> kind;
     private final Reconciler<S, T> reconciler;
     private final EngineContext context;
@@ -64,7 +68,7 @@ final class KeyReconciler<S, T> {
                 context.applier(controller));
         var runner = new StepRunner<>(controller, context.codec, context.caches, writer);
         this.executor = new PlanExecutor<>(controller, runner, writer, state.poller, scheduler);
-        this.status = new StatusWriter<>(controller.kind(), context.codec, writer, scheduler);
+        this.status = new StatusWriter<>(controller, context.codec, context.caches, writer, scheduler);
     }
 
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {
@@ -81,7 +85,10 @@ final class KeyReconciler<S, T> {
         try {
             state.pendingWrites.resolve(key, context.client, scheduler.nanoTime());
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return ReconcileResult.of(new End.Failed(Failure.of(attempt.step(), e)));
+            Failure failure = Failure.of(attempt.step(), e);
+            return FailureCauses.of(failure.step(), failure.reason(), failure.message()) == Outcome.Cause.UNAVAILABLE
+                    ? ReconcileResult.of(new End.Failed(failure))
+                    : withoutPlan(attempt, failure);
         }
         if (!state.pendingWrites.seen(key)) {
             return ReconcileResult.of(new End.AwaitingWrites());
@@ -111,8 +118,7 @@ final class KeyReconciler<S, T> {
                 && failed.reason().equals(Failure.DEADLINE)) {
             // The attempt that took too long could not report this itself. If the report fails now, the plan is made
             // all the same, and its outcome is reported.
-            var report = status.writeWithoutPlan(attempt, Optional.of(from.object()), failed);
-            if (report == StatusWriter.Report.WRITTEN) {
+            if (report(attempt, failed) == StatusWriter.Report.WRITTEN) {
                 return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);
             }
         }
@@ -141,12 +147,14 @@ final class KeyReconciler<S, T> {
                 ? state.outcomes.failed(from.key(), failed.failure(), now)
                 : state.outcomes.done(from.key());
         boolean released = executed.end() instanceof End.Done && executor.releases(from, plan);
-        var written = released
-                ? new StatusWriter.Written(executed, Optional.empty())
-                : status.write(attempt, from, plan, outcome, executed);
+        var written =
+                released ? StatusWriter.Written.of(executed) : status.write(attempt, from, plan, outcome, executed);
         if (attempt.mayWrite()) {
             var events = new ArrayList<>(plan.events());
             written.refused().ifPresent(why -> events.add(new Plan.Note(true, "StatusRefused", why.message())));
+            if (written.hidden() && outcome instanceof Outcome.Failed failed) {
+                events.addAll(warning(failed));
+            }
             context.events.record(from.seen().kind(), from.meta(), events, now);
         }
         return written.result();
@@ -155,22 +163,28 @@ final class KeyReconciler<S, T> {
     private ReconcileResult withoutPlan(ReconcileAttempt attempt, Failure failure) {
         var outcome = state.outcomes.failed(attempt.key(), failure, scheduler.now());
         var result = ReconcileResult.of(new End.Failed(failure));
-        return switch (status.writeWithoutPlan(attempt, object(attempt.key()), outcome)) {
+        return switch (report(attempt, outcome)) {
             case WRITTEN -> result.withEffect(StatusWriter.STATUS);
-            case UNNECESSARY -> result;
-            case REFUSED -> {
-                state.observer
-                        .meta(attempt.key())
-                        .ifPresent(meta -> context.events.record(
-                                kind,
-                                meta,
-                                List.of(new Plan.Note(
-                                        true, failure.reason(), failure.step() + ": " + failure.message())),
-                                scheduler.now()));
-                yield result.withoutStatus(result.end());
-            }
-            case FAILED -> result.withoutStatus(result.end());
+            case UNNECESSARY, HIDDEN -> result;
+            case REFUSED, FAILED -> result.withoutStatus(result.end());
         };
+    }
+
+    /** Reports a failure without a plan: in the status, or else in an Event. */
+    private StatusWriter.Report report(ReconcileAttempt attempt, Outcome.Failed failed) {
+        var report = status.writeWithoutPlan(attempt, object(attempt.key()), failed);
+        if (report.needsEvent()) {
+            state.observer
+                    .meta(attempt.key())
+                    .ifPresent(meta -> context.events.record(kind, meta, warning(failed), scheduler.now()));
+        }
+        return report;
+    }
+
+    private static List<Plan.Note> warning(Outcome.Failed failed) {
+        return failed.cause() == Outcome.Cause.UNAVAILABLE && failed.times() < LASTING
+                ? List.of()
+                : List.of(new Plan.Note(true, failed.reason(), failed.step() + ": " + failed.message()));
     }
 
     private Optional<JsonObject> object(ResourceKey key) {
@@ -224,11 +238,12 @@ final class KeyReconciler<S, T> {
     boolean reportHang(ReconcileAttempt hanging, ReconcileAttempt reporting) {
         Failure why = hanging.overdue();
         var outcome = new Outcome.Failed(why.step(), why.reason(), why.message(), scheduler.now(), 1);
-        return status.writeWithoutPlan(reporting, object(hanging.key()), outcome) != StatusWriter.Report.FAILED;
+        return report(reporting, outcome) != StatusWriter.Report.FAILED;
     }
 
     private void forget(ResourceKey key) {
         state.outcomes.forget(key);
+        status.forget(key);
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);
         context.events.forget(state.observer.primary(), key);

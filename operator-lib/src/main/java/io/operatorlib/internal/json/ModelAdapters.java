@@ -55,7 +55,9 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
         Object blank = blank(raw);
         return new ModelAdapter<>(
-                gson, delegate, fields.stream().map(field -> member(field, blank)).toList());
+                gson,
+                delegate,
+                fields.stream().map(field -> member(field, blank)).toList());
     }
 
     private static boolean hasOwnAdapter(Gson gson, Class<?> type) {
@@ -86,7 +88,8 @@ final class ModelAdapters implements TypeAdapterFactory {
         return new Member(
                 name,
                 field,
-                empty -> initial != null && Adapters.emptyCollection(initial) && initial.getClass() == empty.getClass());
+                empty ->
+                        initial != null && Adapters.emptyCollection(initial) && initial.getClass() == empty.getClass());
     }
 
     private static @Nullable Object valueOf(Field field, Object model) {
@@ -119,7 +122,9 @@ final class ModelAdapters implements TypeAdapterFactory {
             if (json instanceof JsonObject object) {
                 for (Member member : collections) {
                     Object value = valueOf(member.field(), model);
-                    if (value != null && Adapters.emptyCollection(value) && member.unset().test(value)) {
+                    if (value != null
+                            && Adapters.emptyCollection(value)
+                            && member.unset().test(value)) {
                         object.remove(member.name());
                     }
                 }

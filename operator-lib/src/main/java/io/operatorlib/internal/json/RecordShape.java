@@ -1,8 +1,8 @@
 package io.operatorlib.internal.json;
 
-import io.operatorlib.crd.Default;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.annotations.SerializedName;
+import io.operatorlib.crd.Default;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;

@@ -26,6 +26,7 @@ public final class ApiException extends RuntimeException {
     private final transient List<Cause> causes;
     private final transient Optional<Duration> retryAfter;
     private final boolean aboutAnObject;
+    private final boolean aboutANamespace;
     private final String continuation;
 
     /**
@@ -41,11 +42,11 @@ public final class ApiException extends RuntimeException {
         this.reason = Json.text(status, "reason");
         this.status = text;
         this.causes = Json.objects(status, "details", "causes").stream()
-                .map(cause ->
-                        new Cause(Json.text(cause, "reason"), Json.text(cause, "field"), Json.text(cause, "message")))
+                .map(cause -> new Cause(Json.text(cause, "reason"), Json.text(cause, "field"), withoutValue(cause)))
                 .toList();
         this.retryAfter = retryAfter;
         this.aboutAnObject = !Json.text(status, "details", "name").isEmpty();
+        this.aboutANamespace = Json.text(status, "details", "kind").equals("namespaces");
         this.continuation = Json.text(status, "metadata", "continue");
     }
 
@@ -59,11 +60,18 @@ public final class ApiException extends RuntimeException {
         String what = request.method() + " " + request.path();
         JsonObject status = status(body);
         String text = Json.text(status, "message");
+        for (JsonObject cause : Json.objects(status, "details", "causes")) {
+            text = text.replace(Json.text(cause, "message"), withoutValue(cause));
+        }
         if (text.isEmpty()) {
             text = body.substring(0, Math.min(body.length(), LONGEST_FOREIGN_TEXT))
                     .trim();
         }
         return new ApiException(what, code, status, retryAfter(status, headers), text);
+    }
+
+    private static String withoutValue(JsonObject cause) {
+        return RejectedValues.removed(Json.text(cause, "field"), Json.text(cause, "message"));
     }
 
     private static JsonObject status(String body) {
@@ -93,7 +101,7 @@ public final class ApiException extends RuntimeException {
         return reason;
     }
 
-    /** The message of the server, without the request. */
+    /** The message of the server, without the request and without {@linkplain RejectedValues rejected values}. */
     public String status() {
         return status;
     }
@@ -112,7 +120,12 @@ public final class ApiException extends RuntimeException {
         return retryAfter;
     }
 
-    /** Tells whether the object does not exist. False if its namespace, its kind or its server is missing. */
+    /** Tells whether a namespace does not exist, for example that of an object which is to be created. */
+    public boolean namespaceMissing() {
+        return notFound() && aboutANamespace;
+    }
+
+    /** Tells whether an object does not exist. False if its kind or its server is missing. */
     public boolean notFound() {
         return code == 404 && reason.equals("NotFound") && aboutAnObject;
     }

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.kube;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.DeletionPropagation;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,19 +18,9 @@ public record DeleteOptions(
         @Nullable String uid,
         @Nullable String resourceVersion,
         @Nullable Duration grace,
-        @Nullable Propagation propagation) {
+        @Nullable DeletionPropagation propagation) {
 
     public static final DeleteOptions DEFAULT = new DeleteOptions(null, null, null, null);
-
-    /** What happens to the objects that a deleted object owns. */
-    public enum Propagation {
-        /** They are deleted first, and the object last. */
-        FOREGROUND,
-        /** They are deleted afterwards. */
-        BACKGROUND,
-        /** They are kept, without the owner reference. */
-        ORPHAN
-    }
 
     public DeleteOptions uid(@Nullable String only) {
         return new DeleteOptions(only, resourceVersion, grace, propagation);
@@ -43,7 +34,7 @@ public record DeleteOptions(
         return new DeleteOptions(uid, resourceVersion, time, propagation);
     }
 
-    public DeleteOptions propagation(@Nullable Propagation policy) {
+    public DeleteOptions propagation(@Nullable DeletionPropagation policy) {
         return new DeleteOptions(uid, resourceVersion, grace, policy);
     }
 

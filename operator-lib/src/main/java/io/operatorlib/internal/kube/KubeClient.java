@@ -2,6 +2,7 @@ package io.operatorlib.internal.kube;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.JSON;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
@@ -88,6 +89,18 @@ public final class KubeClient {
     /** Reads an object; empty if it does not exist. Throws if the kind is not served. */
     public Optional<JsonObject> find(KindRef kind, ResourceKey key) {
         return at(kind, located -> found(ApiRequest.of(Method.GET, located.path(key))));
+    }
+
+    /** Like {@link #find}, but a kind that is certainly not served has no objects. */
+    public Optional<JsonObject> findIfServed(KindRef kind, ResourceKey key) {
+        try {
+            return find(kind, key);
+        } catch (ApiException e) {
+            if (e.kindNotServed() && absent(kind)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     private Optional<JsonObject> found(ApiRequest request) {

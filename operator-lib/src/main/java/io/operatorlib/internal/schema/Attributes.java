@@ -131,8 +131,8 @@ record Attributes(List<SchemaProperty> properties, List<String> computed) {
         Type value = plain(declared);
         var byDefault = accessor.isDefault()
                 ? valueOf(TypeToken.of(type).getRawType(), accessor, attributes)
-.filter(it -> !empty(it))
-.map(it -> codec.encode(it, value))
+                        .filter(it -> !empty(it))
+                        .map(it -> codec.encode(it, value))
                 : Optional.<JsonElement>empty();
         boolean required = Modifier.isAbstract(accessor.getModifiers())
                 && !mayBeAbsent(accessor)

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 class RetriesTest {
     @Test
     void aServerThatAsksToWaitAtTheStartCausesAWarningOnlyIfItAsksAgain() throws InterruptedException {
-        var retries = new Retries(new VirtualScheduler(), ListQuery.all(BuiltInKinds.of(V1ConfigMap.class)), new Relists());
+        var retries =
+                new Retries(new VirtualScheduler(), ListQuery.all(BuiltInKinds.of(V1ConfigMap.class)), new Relists());
         var request = ApiRequest.of(ApiRequest.Method.GET, "/api/v1/configmaps");
         var busy = ApiException.of(request, 429, Map.of(), "{\"details\":{\"retryAfterSeconds\":1}}");
         var log = new ListAppender<ILoggingEvent>();

@@ -7,6 +7,7 @@ import com.google.gson.JsonArray;
 import io.kubernetes.client.openapi.models.V1ClusterRole;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Endpoints;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
@@ -124,7 +125,7 @@ class KubeClientTest {
                         .uid("u")
                         .resourceVersion("7")
                         .grace(Duration.ofSeconds(5))
-                        .propagation(DeleteOptions.Propagation.FOREGROUND));
+                        .propagation(DeletionPropagation.FOREGROUND));
 
         assertThat(deleted).isTrue();
         assertThat(Json.parse(sent().body())).isEqualTo(Json.parse("""

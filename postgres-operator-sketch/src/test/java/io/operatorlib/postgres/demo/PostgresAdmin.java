@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -60,7 +61,7 @@ final class PostgresAdmin {
     }
 
     void delete(String cluster) {
-        client.delete(CLUSTERS, key(cluster), DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.BACKGROUND));
+        client.delete(CLUSTERS, key(cluster), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
     }
 
     /** Takes an instance its pod and its data, as if its node had burnt down. */

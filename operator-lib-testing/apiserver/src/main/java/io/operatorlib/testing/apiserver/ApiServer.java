@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,6 +200,17 @@ public final class ApiServer {
     /** Sets the client that calls webhooks. */
     public void webhooks(Webhooks caller) {
         webhooks.others(caller);
+    }
+
+    /**
+     * Answers the calls of one webhook in this process. Other webhooks are still called through the {@linkplain #webhooks
+     * client}.
+     *
+     * @param url as in the {@code clientConfig} of the webhook's configuration
+     * @param answer turns the JSON of a review into that of its reply
+     */
+    public void webhook(String url, UnaryOperator<String> answer) {
+        webhooks.answer(url, answer);
     }
 
     /**

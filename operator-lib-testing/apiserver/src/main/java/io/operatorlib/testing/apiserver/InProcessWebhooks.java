@@ -24,6 +24,10 @@ final class InProcessWebhooks implements Webhooks {
         others = client;
     }
 
+    void answer(String url, UnaryOperator<String> answer) {
+        byUrl.put(url, answer);
+    }
+
     /** Registers a webhook with the same rules as an operator does. */
     void install(KubeApi admin, AdmissionWebhook<?> webhook) {
         String name = webhook.kind().plural() + "." + webhook.kind().group();
@@ -31,7 +35,7 @@ final class InProcessWebhooks implements Webhooks {
         var reviews = new AdmissionReviews(rules.webhooks());
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             String url = "https://in-process.invalid/" + name + phase.path();
-            byUrl.put(url, review -> reviews.answer(phase, review));
+            answer(url, review -> reviews.answer(phase, review));
             JsonObject configuration = rules.configuration(phase, Json.with(new JsonObject(), "url", url));
             new KubeClient(admin).apply(phase.kind(), new ResourceKey("", name), configuration, "test", true);
         }

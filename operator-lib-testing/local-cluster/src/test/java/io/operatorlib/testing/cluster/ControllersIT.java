@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1ReplicaSet;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -29,9 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The controllers of the local cluster at work on a cluster that runs. */
 class ControllersIT {
-    private static final DeleteOptions FOREGROUND =
-            DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.FOREGROUND);
-    private static final DeleteOptions ORPHAN = DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.ORPHAN);
+    private static final DeleteOptions FOREGROUND = DeleteOptions.DEFAULT.propagation(DeletionPropagation.FOREGROUND);
+    private static final DeleteOptions ORPHAN = DeleteOptions.DEFAULT.propagation(DeletionPropagation.ORPHAN);
 
     private static ClusterTrial trial;
 

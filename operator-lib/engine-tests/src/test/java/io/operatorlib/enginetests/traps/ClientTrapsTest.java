@@ -17,6 +17,7 @@ import io.kubernetes.client.util.ServerSideApply;
 import io.kubernetes.client.util.generic.GenericKubernetesApi;
 import io.kubernetes.client.util.generic.options.DeleteOptions;
 import io.kubernetes.client.util.generic.options.ListOptions;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -111,7 +112,7 @@ class ClientTrapsTest {
                 io.operatorlib.internal.kube.DeleteOptions.DEFAULT
                         .uid("u")
                         .grace(Duration.ofSeconds(5))
-                        .propagation(io.operatorlib.internal.kube.DeleteOptions.Propagation.FOREGROUND));
+                        .propagation(DeletionPropagation.FOREGROUND));
 
         assertThat(Json.parse(last().body()).keySet())
                 .contains("gracePeriodSeconds", "propagationPolicy", "preconditions");

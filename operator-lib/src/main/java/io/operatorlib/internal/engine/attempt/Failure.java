@@ -83,8 +83,8 @@ public record Failure(String step, String reason, String message, Duration atLea
         if (why instanceof KindNotServedException) {
             return new Failure(step, "KindNotServed", text(why));
         }
-        if (why instanceof NotOwnedException) {
-            return new Failure(step, "AlreadyExists", text(why));
+        if (why instanceof StepRefusedException refused) {
+            return new Failure(step, refused.reason(), text(why));
         }
         return new Failure(step, why.getClass().getSimpleName(), text(why));
     }

@@ -1,9 +1,14 @@
 package io.operatorlib.internal.engine.attempt;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -36,6 +41,7 @@ public final class ReconcileAttempt {
     private final Scheduler scheduler;
     private final Tracing.Trace trace;
     private final long began;
+    private final Map<ObjectRef, Optional<JsonObject>> written = new LinkedHashMap<>();
     private State state = State.RUNNING;
     private String step = "";
     private Duration allowed;
@@ -139,6 +145,30 @@ public final class ReconcileAttempt {
         }
         checkMayWrite();
         return left;
+    }
+
+    /**
+     * Records a write, which the caches cannot show yet.
+     *
+     * @param result the object after it; empty after a delete
+     */
+    public synchronized void wrote(ObjectRef target, Optional<JsonObject> result) {
+        written.put(target, result);
+    }
+
+    /** Tells whether this attempt has written an object. */
+    public synchronized boolean hasWritten(ObjectRef target) {
+        return written.containsKey(target);
+    }
+
+    /** An object after this attempt's last write of it; empty if there was none, or if it was a delete. */
+    public synchronized Optional<JsonObject> result(ObjectRef target) {
+        return written.getOrDefault(target, Optional.empty());
+    }
+
+    /** The objects that this attempt has written. */
+    public synchronized List<ObjectRef> written() {
+        return List.copyOf(written.keySet());
     }
 
     /** Records that a part of the plan was left out, and is to be tried again after this time. */

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.UntypedKind;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
@@ -14,6 +13,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;

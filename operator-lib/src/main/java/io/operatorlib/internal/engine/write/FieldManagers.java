@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Texts;
@@ -38,12 +39,14 @@ public final class FieldManagers {
 
     private final String operator;
     private final String prefix;
+    private final List<KindRef> kinds;
     private final List<String> current = new ArrayList<>();
     private @Nullable Long waitingSince;
 
     /** @param kinds the kind that each controller reconciles */
     public FieldManagers(String operator, List<KindRef> kinds) {
         this.operator = Texts.shortened(operator, LONGEST);
+        this.kinds = List.copyOf(kinds);
         this.prefix = Texts.shortened(operator, LONGEST_PREFIX) + "/";
         for (KindRef kind : kinds) {
             current.add(kinds.size() == 1 ? this.operator : unused(prefix + name(kind)));
@@ -68,7 +71,27 @@ public final class FieldManagers {
         return current.get(controller);
     }
 
-    /** The manager of all writes but applies. */
+    /** The kind of each controller. */
+    List<KindRef> kinds() {
+        return kinds;
+    }
+
+    /**
+     * The manager of a controller's status writes. Only further controllers of the same kind need one of their own.
+     *
+     * @param applier the manager of its applies
+     */
+    String ofStatus(String applier) {
+        int controller = current.indexOf(applier);
+        return kinds.indexOf(kinds.get(controller)) == controller ? operator : applier;
+    }
+
+    /** Tells whether a controller of this operator writes the status under this manager. */
+    boolean writesStatus(String manager) {
+        return current.stream().anyMatch(applier -> ofStatus(applier).equals(manager));
+    }
+
+    /** The manager of creates and patches. */
     String operator() {
         return operator;
     }
@@ -105,37 +128,19 @@ public final class FieldManagers {
         for (JsonObject entry : applied(object)) {
             String manager = Json.text(entry, "manager");
             if (manager.equals(former)) {
-                left = Json.object(entry, "fieldsV1");
+                left = ManagedFields.fields(entry);
             } else if (current.contains(manager)) {
-                add(owned, Json.object(entry, "fieldsV1"));
+                owned = ManagedFields.union(owned, ManagedFields.fields(entry));
             }
         }
-        return contains(owned, left);
+        return ManagedFields.contains(owned, left);
     }
 
     private static List<JsonObject> applied(JsonObject object) {
-        return Json.objects(object, "metadata", "managedFields").stream()
+        return ManagedFields.entries(object).stream()
                 .filter(entry -> Json.text(entry, "operation").equals("Apply")
                         && Json.text(entry, "subresource").isEmpty()
-                        && !Json.object(entry, "fieldsV1").isEmpty())
+                        && !ManagedFields.fields(entry).isEmpty())
                 .toList();
-    }
-
-    private static void add(JsonObject all, JsonObject more) {
-        more.entrySet().forEach(field -> {
-            if (field.getValue() instanceof JsonObject inner) {
-                if (!all.has(field.getKey())) {
-                    all.add(field.getKey(), new JsonObject());
-                }
-                add(all.getAsJsonObject(field.getKey()), inner);
-            }
-        });
-    }
-
-    private static boolean contains(JsonObject all, JsonObject part) {
-        return part.entrySet().stream()
-                .allMatch(field -> all.get(field.getKey()) instanceof JsonObject inner
-                        && field.getValue() instanceof JsonObject innerPart
-                        && contains(inner, innerPart));
     }
 }

@@ -118,7 +118,7 @@ public final class PendingWrites {
                 ObjectRef target = entry.getKey();
                 Optional<String> shown =
                         shownUid(target); // before the request: afterwards another object may have the name
-                client.find(target.kind(), target.key())
+                client.findIfServed(target.kind(), target.key())
                         .ifPresentOrElse(
                                 object -> written(resource, target, object, now),
                                 () -> shown.ifPresentOrElse(

@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -33,7 +34,7 @@ import java.util.Set;
  *
  * <p><b>Flow.</b> Add missing finalizers → the steps in order → if the resource is being deleted, remove the finalizers
  * that the plan no longer names. The first failure ends it, with one exception: if the API server does not serve the kind
- * of an object that is to be created or applied, further objects are created and applied before it ends.
+ * of an object, or if the object is {@linkplain UnstableObjects held back}, further objects are created and applied before it ends.
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last
  * one. Permission to write is checked before each step. Only finalizers that the controller declares are changed.
@@ -107,7 +108,7 @@ public final class PlanExecutor<S, T> {
         var effects = new ArrayList<String>();
         var planned = plan.steps().stream().map(runner::describe).toList();
         String current = FINALIZERS;
-        Optional<MissingKinds> missing = Optional.empty();
+        Optional<Skipped> skipped = Optional.empty();
         var actions = new Actions(from, plan);
         End end;
         try {
@@ -116,7 +117,7 @@ public final class PlanExecutor<S, T> {
             }
             for (int i = 0; i < planned.size(); i++) {
                 Step step = plan.steps().get(i);
-                if (missing.isPresent() && !adds(step)) {
+                if (skipped.isPresent() && !adds(step)) {
                     break;
                 }
                 current = planned.get(i);
@@ -127,12 +128,17 @@ public final class PlanExecutor<S, T> {
                         effects.add(current);
                     }
                 } catch (KindNotServedException e) {
-                    missing = Optional.of(MissingKinds.and(missing, current, e));
+                    skipped = Optional.of(Skipped.and(skipped, current, e));
+                } catch (StepRefusedException e) {
+                    if (!e.reason().equals(StepRefusedException.UNSTABLE)) {
+                        throw e;
+                    }
+                    skipped = Optional.of(Skipped.and(skipped, current, e));
                 }
             }
-            if (missing.isPresent()) {
-                current = missing.get().step();
-                throw missing.get().why();
+            if (skipped.isPresent()) {
+                current = skipped.get().step();
+                throw skipped.get().why();
             }
             current = FINALIZERS;
             if (removeFinalizers(attempt, from, plan)) {
@@ -150,12 +156,14 @@ public final class PlanExecutor<S, T> {
         return new ReconcileResult(end, Optional.of(from.meta()), planned, effects);
     }
 
-    /** The kinds that are not served, with the first step that needs one. */
-    private record MissingKinds(String step, KindNotServedException why) {
-        static MissingKinds and(Optional<MissingKinds> before, String step, KindNotServedException why) {
-            return before.map(
-                            first -> new MissingKinds(first.step(), first.why().and(why)))
-                    .orElseGet(() -> new MissingKinds(step, why));
+    /** The first step that was skipped. If that was for its kind, the exception names all kinds that are not served. */
+    private record Skipped(String step, RuntimeException why) {
+        static Skipped and(Optional<Skipped> before, String step, RuntimeException why) {
+            return before.map(first -> first.why() instanceof KindNotServedException kinds
+                                    && why instanceof KindNotServedException more
+                            ? new Skipped(first.step(), kinds.and(more))
+                            : first)
+                    .orElseGet(() -> new Skipped(step, why));
         }
     }
 

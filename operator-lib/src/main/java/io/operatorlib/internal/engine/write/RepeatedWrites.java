@@ -43,6 +43,7 @@ public final class RepeatedWrites {
 
     private final Map<ResourceKey, Causes> causes = new HashMap<>();
     private final Map<ResourceKey, Chain> chains = new HashMap<>();
+    private final UnstableObjects unstable = new UnstableObjects();
 
     /** A version of an object; for a deletion, the UID instead. */
     private record Version(ObjectRef object, String version) {}
@@ -80,9 +81,10 @@ public final class RepeatedWrites {
 
     /** Records a change of an object that concerns a resource. */
     public synchronized void changed(ResourceKey resource, KindRef kind, Change change) {
+        unstable.changed(resource, kind, change);
         var since = causes.computeIfAbsent(resource, any -> new Causes());
         if (since.others || since.events.size() >= MOST_EVENTS) {
-            changed(resource);
+            causedByOthers(resource);
             return;
         }
         var after = change.after();
@@ -93,6 +95,16 @@ public final class RepeatedWrites {
 
     /** Records a cause that is no write of ours. */
     public synchronized void changed(ResourceKey resource) {
+        unstable.forget(resource);
+        causedByOthers(resource);
+    }
+
+    /** Paces the writes to which other controllers react. */
+    UnstableObjects unstable() {
+        return unstable;
+    }
+
+    private void causedByOthers(ResourceKey resource) {
         var since = causes.computeIfAbsent(resource, any -> new Causes());
         since.others = true;
         since.events.clear();
@@ -144,6 +156,7 @@ public final class RepeatedWrites {
             Optional<Duration> requeueAfter,
             Duration retryAfter,
             long now) {
+        requeueAfter.ifPresent(interval -> unstable.asks(resource, interval));
         if (effects.isEmpty()) {
             chains.remove(resource);
             return Optional.empty();
@@ -169,5 +182,6 @@ public final class RepeatedWrites {
     public synchronized void forget(ResourceKey resource) {
         causes.remove(resource);
         chains.remove(resource);
+        unstable.forget(resource);
     }
 }

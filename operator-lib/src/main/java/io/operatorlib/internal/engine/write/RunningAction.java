@@ -6,7 +6,9 @@ import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.ActionClient;
 import io.operatorlib.ActionContext;
 import io.operatorlib.CustomObject;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.KubeApiException;
+import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -32,9 +34,11 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     private final ReconcileAttempt attempt;
     private final Writer writer;
     private final Codec codec;
+    private final Meta resource;
     private volatile boolean ended;
 
-    RunningAction(ReconcileAttempt attempt, Writer writer, Codec codec) {
+    RunningAction(ReconcileAttempt attempt, Writer writer, Codec codec, Meta resource) {
+        this.resource = resource;
         this.attempt = attempt;
         this.writer = writer;
         this.codec = codec;
@@ -61,7 +65,8 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     }
 
     private <O extends KubernetesObject> Optional<O> find(Selection<O, O> all, ResourceKey key) {
-        return send(() -> writer.client().find(KindRef.of(all), key)).map(json -> ObjectCodec.decode(codec, all, json));
+        return send(() -> writer.client().findIfServed(KindRef.of(all), key))
+                .map(json -> ObjectCodec.decode(codec, all, json));
     }
 
     @Override
@@ -78,7 +83,9 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     @Override
     public <O extends KubernetesObject> O create(O object) {
         JsonObject json = ObjectCodec.encode(codec, object);
-        return like(object, send(() -> writer.create(attempt, target(object, json), json)));
+        ObjectRef target = target(object, json);
+        Owners.checkScope(target, json, resource);
+        return like(object, send(() -> writer.create(attempt, target, json)));
     }
 
     @Override
@@ -96,7 +103,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     public void delete(KubernetesObject object) {
         JsonObject json = stored(object);
         // without a policy, the API server would orphan the pods of a Job
-        var options = DeleteOptions.DEFAULT.uid(Json.uid(json)).propagation(DeleteOptions.Propagation.BACKGROUND);
+        var options = DeleteOptions.DEFAULT.uid(Json.uid(json)).propagation(DeletionPropagation.BACKGROUND);
         checkRunning();
         try {
             writer.delete(attempt, target(object, json), options, Json.uid(json));

@@ -1,55 +1,217 @@
 package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
+import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Texts;
-import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A status as JSON: the fields that the plan reports, {@code observedGeneration}, and the conditions with the times of
- * their last transitions. Pure functions.
+ * Makes the next status of one resource from the stored one and from what a reconcile reports: the fields and conditions of
+ * its plan, {@code observedGeneration}, and the condition {@code Reconciled}.
+ *
+ * <p><b>Guarantees.</b> What other managers have written stays: see {@link StatusOwners}. A condition keeps the time of its
+ * last transition while its value is the same. {@code Ready} is not {@code True} for a generation whose steps have failed or
+ * are still rolling out.
  */
 final class StatusDocument {
     /** Bytes. The API allows 32 KiB for the message of a condition. Nobody reads that much, and it is copied often. */
     private static final int LONGEST_MESSAGE = 1024;
 
+    /** Of a longer message this many characters at the end are kept, because a cause often stands there. */
+    private static final int KEPT_END = 80;
+
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
+    private static final String TRANSITION = "lastTransitionTime";
 
-    private StatusDocument() {}
+    private final JsonObject stored;
+    private final StatusOwners owners;
+    private final Predicate<String> own;
+    private final boolean open;
+    private final long generation;
+    private final Instant now;
+    private final Map<String, JsonObject> reported = new LinkedHashMap<>();
+    private JsonObject fields;
+    private boolean complete;
+
+    /**
+     * A status in which nothing is reported yet.
+     *
+     * @param own tells whether the condition of a type is this controller's
+     * @param open see {@link #open}
+     * @param generation the generation that was observed
+     */
+    StatusDocument(
+            JsonObject stored, StatusOwners owners, Predicate<String> own, boolean open, long generation, Instant now) {
+        this.stored = stored;
+        this.owners = owners;
+        this.own = own;
+        this.open = open;
+        this.generation = generation;
+        this.now = now;
+        this.fields = withoutConditions(stored);
+    }
+
+    /**
+     * Reports what a plan says. A plan without a status leaves the fields as they are, and if the controller has written some,
+     * also the conditions that it does not name: it reports only a part.
+     *
+     * @param status the fields of the plan, which may have conditions of their own; null if it has no status
+     */
+    void plan(@Nullable JsonObject status, List<Condition> conditions) {
+        complete = status != null
+                || (!conditions.isEmpty()
+                        && fields.keySet().stream().noneMatch(name -> !name.equals(GENERATION) && owners.wrote(name)));
+        if (status != null) {
+            fields = owners.members(fields, withoutConditions(status));
+            Json.list(status, CONDITIONS).forEach(this::reportField);
+        }
+        conditions.forEach(this::report);
+        if (open) {
+            fields.addProperty(GENERATION, generation);
+        }
+    }
+
+    private void reportField(JsonElement item) {
+        if (!(item instanceof JsonObject condition)
+                || Json.text(condition, "type").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "each item of the status field conditions needs a type, as V1Condition has:"
+                            + " rename the field, or remove it and use Plan.condition");
+        }
+        if (open) {
+            String given = Json.text(condition, TRANSITION);
+            condition.addProperty(TRANSITION, since(condition).orElse(given.isEmpty() ? timestamp() : given));
+            condition.addProperty(GENERATION, Json.number(generation, condition, GENERATION));
+            condition.addProperty("message", shortened(Json.text(condition, "message")));
+        }
+        reported.put(Json.text(condition, "type"), condition);
+    }
+
+    /** Reports one condition, in place of an earlier one of its type. */
+    void report(Condition condition) {
+        var json = new JsonObject();
+        json.addProperty("type", condition.type());
+        json.addProperty("status", condition.status().text());
+        if (open) { // most built-in conditions have no such field
+            json.addProperty(GENERATION, generation);
+        }
+        json.addProperty(TRANSITION, since(json).orElseGet(this::timestamp));
+        json.addProperty("reason", condition.reason());
+        json.addProperty("message", shortened(condition.message()));
+        reported.put(condition.type(), json);
+    }
+
+    /** Leaves the stored condition of a type as it is. */
+    void keep(String type) {
+        condition(stored, type).ifPresent(condition -> reported.put(type, condition));
+    }
+
+    /** The types of the reported conditions. */
+    Set<String> types() {
+        return reported.keySet();
+    }
+
+    /**
+     * Replaces the controller's {@code Ready=True} by {@code Unknown} if the library knows better. Neither a rollout nor a
+     * passing failure of the API server casts doubt on a generation that has been ready already.
+     *
+     * @param rollout finds a child that is rolling out
+     */
+    void doubtReady(Outcome outcome, Supplier<Optional<String>> rollout) {
+        Optional<JsonObject> before = condition(stored, Condition.READY).filter(StatusDocument::holds);
+        JsonObject planned = reported.get(Condition.READY);
+        if (planned == null ? complete || before.isEmpty() || !own.test(Condition.READY) : !holds(planned)) {
+            return;
+        }
+        boolean proven = before.filter(ready -> Json.number(generation, ready, GENERATION) == generation)
+                .isPresent();
+        if (outcome instanceof Outcome.Failed failed) {
+            if (!proven || failed.cause() != Outcome.Cause.UNAVAILABLE) {
+                report(Condition.unknown(Condition.READY, "NotReconciled", message(failed)));
+            }
+        } else if (!proven && planned != null) {
+            rollout.get()
+                    .ifPresent(child -> report(
+                            Condition.unknown(Condition.READY, "RollingOut", child + " has not rolled out yet")));
+        }
+    }
+
+    /** The next status. */
+    JsonObject json() {
+        JsonArray conditions = StatusOwners.conditions(
+                Json.objects(stored, CONDITIONS), List.copyOf(reported.values()), type -> complete && own.test(type));
+        if (!conditions.isEmpty()) {
+            fields.add(CONDITIONS, conditions);
+        }
+        return fields;
+    }
+
+    private static JsonObject withoutConditions(JsonObject status) {
+        var fields = new JsonObject();
+        fields.asMap().putAll(status.asMap());
+        fields.remove(CONDITIONS);
+        return fields;
+    }
+
+    private Optional<String> since(JsonObject condition) {
+        return condition(stored, Json.text(condition, "type"))
+                .filter(before -> Json.text(before, "status").equals(Json.text(condition, "status")))
+                .map(before -> Json.text(before, TRANSITION))
+                .filter(time -> !time.isEmpty());
+    }
+
+    private String timestamp() {
+        return now.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static boolean holds(JsonObject condition) {
+        return Json.text(condition, "status").equals(Condition.Status.TRUE.text());
+    }
+
+    /** The condition of a type in a status. */
+    static Optional<JsonObject> condition(JsonObject status, String type) {
+        return Json.objects(status, CONDITIONS).stream()
+                .filter(condition -> Json.text(condition, "type").equals(type))
+                .findFirst();
+    }
 
     /** The condition {@code Reconciled} for an outcome. */
     static Condition reconciled(Outcome outcome) {
         if (outcome instanceof Outcome.Failed failed) {
-            return Condition.of(
-                    Condition.RECONCILED, false, failed.reason(), shortened(failed.step() + ": " + failed.message()));
+            return Condition.of(Condition.RECONCILED, false, failed.reason(), message(failed));
         }
         return Condition.of(Condition.RECONCILED, true, "Reconciled", "the last plan was carried out");
     }
 
-    /**
-     * The status after a plan.
-     *
-     * @param fields the fields of the status that the plan reports
-     * @param live the current status; conditions whose value does not change keep their transition times
-     */
-    static JsonObject of(JsonObject fields, List<Condition> conditions, JsonObject live, long generation, Instant now) {
-        var status = fields.deepCopy();
-        status.addProperty(GENERATION, generation);
-        var array = new JsonArray();
-        conditions.forEach(condition -> array.add(json(condition, live, generation, now)));
-        status.add(CONDITIONS, array);
-        return status;
+    /** Tells whether a status shows a failure. */
+    static boolean shows(JsonObject status, Outcome.Failed failed) {
+        return condition(status, Condition.RECONCILED)
+                .filter(condition -> Json.text(condition, "message").equals(message(failed)))
+                .isPresent();
+    }
+
+    private static String message(Outcome.Failed failed) {
+        return shortened(failed.step() + ": " + failed.message());
     }
 
     /** The generation of the object for which its status was written last; 0 if there is none. */
@@ -57,50 +219,15 @@ final class StatusDocument {
         return Json.number(0, object, "status", GENERATION);
     }
 
-    /** The status of a built-in kind: the fields and conditions of the plan alone. */
-    static JsonObject withConditions(JsonObject fields, List<Condition> conditions, JsonObject live, Instant now) {
-        if (conditions.isEmpty()) {
-            return fields;
-        }
-        var array = new JsonArray();
-        for (Condition condition : conditions) {
-            JsonObject json = json(condition, live, 0, now);
-            json.remove(GENERATION); // most built-in conditions have no such field
-            array.add(json);
-        }
-        return Json.with(fields, CONDITIONS, array);
-    }
-
-    /** The status if there is no plan: the current one with another condition {@code Reconciled}. */
-    static JsonObject withoutPlan(Condition reconciled, JsonObject live, long generation, Instant now) {
-        var status = live.deepCopy();
-        var array = new JsonArray();
-        Json.objects(live, CONDITIONS).stream()
-                .filter(other -> !Json.text(other, "type").equals(reconciled.type()))
-                .forEach(array::add);
-        array.add(json(reconciled, live, generation, now));
-        status.add(CONDITIONS, array);
-        return status;
-    }
-
-    /** The conditions of the plan, then {@code Reconciled}; one of each type. */
-    static List<Condition> with(List<Condition> conditions, Condition reconciled) {
-        var all = new ArrayList<>(conditions);
-        all.removeIf(other -> other.type().equals(reconciled.type()));
-        all.add(reconciled);
-        return all;
-    }
-
     /**
-     * Tells whether the engine may add its condition and {@code observedGeneration} to the status of a kind. The status
-     * of a built-in kind has a fixed schema: there the status of the plan is the whole status.
+     * Tells whether the engine may add its condition and {@code observedGeneration} to the status of a kind. A model class of
+     * client-java has a fixed schema.
      */
     static boolean open(Kind<?, ?> kind) {
-        return kind.status() != Void.class && !model(kind.spec()) && !model(kind.status());
-    }
-
-    private static boolean model(Type type) {
-        return type instanceof Class<?> c && c.getName().startsWith("io.kubernetes.client.openapi.models.");
+        return kind.status() != Void.class
+                && !(kind.status() instanceof Class<?> type
+                        && type.getName().startsWith("io.kubernetes.client.openapi.models."))
+                && BuiltInKinds.known(KindRef.of(kind)).isEmpty();
     }
 
     /** The names of the top-level fields that differ between two statuses. */
@@ -111,28 +238,11 @@ final class StatusDocument {
         return List.copyOf(names);
     }
 
-    private static JsonObject json(Condition condition, JsonObject live, long generation, Instant now) {
-        String status = condition.status().text();
-        Optional<String> since = Json.objects(live, CONDITIONS).stream()
-                .filter(other -> Json.text(other, "type").equals(condition.type())
-                        && Json.text(other, "status").equals(status))
-                .map(other -> Json.text(other, "lastTransitionTime"))
-                .filter(time -> !time.isEmpty())
-                .findFirst();
-        var json = new JsonObject();
-        json.addProperty("type", condition.type());
-        json.addProperty("status", status);
-        json.addProperty(GENERATION, generation);
-        json.addProperty(
-                "lastTransitionTime",
-                since.orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString()));
-        json.addProperty("reason", condition.reason());
-        json.addProperty("message", shortened(condition.message()));
-        return json;
-    }
-
     private static String shortened(String message) {
-        var beginning = Texts.shortened(message, LONGEST_MESSAGE);
-        return beginning.length() == message.length() ? message : beginning + "…";
+        if (Texts.shortened(message, LONGEST_MESSAGE).length() == message.length()) {
+            return message;
+        }
+        String end = "…" + message.substring(message.offsetByCodePoints(message.length(), -KEPT_END));
+        return Texts.shortened(message, LONGEST_MESSAGE - end.getBytes(StandardCharsets.UTF_8).length) + end;
     }
 }

@@ -1,27 +1,41 @@
 package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.fields.StatusOwners;
+import io.operatorlib.internal.engine.observe.Caches;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
-/** Writes the status of a resource in one request, if it has to change. */
+/**
+ * Writes the status of a resource, if it has to change.
+ *
+ * <p><b>Guarantees.</b> The request names the version into which the report was merged, so nothing that another client writes
+ * meanwhile is lost. Where several controllers reconcile one resource, the success of one does not hide the failure of
+ * another in their common condition {@code Reconciled}.
+ */
 public final class StatusWriter<S, T> {
     /** The effect that a status write is in a result. */
     public static final String STATUS = "Status";
@@ -31,15 +45,31 @@ public final class StatusWriter<S, T> {
     /** Answers that do not depend on the status: no credentials, a timeout, too many requests, an overloaded server. */
     private static final Set<Integer> PASSING = Set.of(401, 408, 429, 502, 503, 504);
 
+    /** After so many conflicts in a row the resource changes so often that a new observation is better. */
+    private static final int ATTEMPTS = 4;
+
+    /** A controller has a few types of conditions. More than this many are names of objects. */
+    private static final int MOST_TYPES = 1_000;
+
     private final Kind<S, T> kind;
+    private final boolean open;
+    private final boolean custom;
     private final Codec codec;
     private final Writer writer;
+    private final Rollouts rollouts;
     private final Scheduler scheduler;
+    private final Set<String> reportedTypes = ConcurrentHashMap.newKeySet();
 
-    public StatusWriter(Kind<S, T> kind, Codec codec, Writer writer, Scheduler scheduler) {
-        this.kind = kind;
+    /** The last failure of another manager that this controller has overwritten, by resource. */
+    private final Map<ResourceKey, String> overwritten = new ConcurrentHashMap<>();
+
+    public StatusWriter(Controller<S, T> controller, Codec codec, Caches caches, Writer writer, Scheduler scheduler) {
+        this.kind = controller.kind();
+        this.open = StatusDocument.open(kind);
+        this.custom = BuiltInKinds.known(KindRef.of(kind)).isEmpty();
         this.codec = codec;
         this.writer = writer;
+        this.rollouts = new Rollouts(controller, caches);
         this.scheduler = scheduler;
     }
 
@@ -47,10 +77,19 @@ public final class StatusWriter<S, T> {
      * What became of a status and of the plan that reports it.
      *
      * @param refused why the status can never be written as it is; empty if that is not the case
+     * @param hidden whether the plan has failed and the status has no place to say so
      */
-    public record Written(ReconcileResult result, Optional<Failure> refused) {
-        private static Written of(ReconcileResult result) {
-            return new Written(result, Optional.empty());
+    public record Written(ReconcileResult result, Optional<Failure> refused, boolean hidden) {
+        /** A result that needs no Event. */
+        public static Written of(ReconcileResult result) {
+            return new Written(result, Optional.empty(), false);
+        }
+    }
+
+    /** The status after a report, and whether that took a request. */
+    private record Stored(JsonObject status, boolean changed) {
+        boolean hides(Outcome outcome) {
+            return outcome instanceof Outcome.Failed failed && !StatusDocument.shows(status, failed);
         }
     }
 
@@ -63,9 +102,19 @@ public final class StatusWriter<S, T> {
     public Written write(
             ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, ReconcileResult result) {
         attempt.begin(STATUS);
+        boolean failed = outcome instanceof Outcome.Failed;
+        boolean silent = plan.status() == null && plan.conditions().isEmpty();
+        if (silent && (!open || (plan.steps().isEmpty() && !failed))) {
+            return new Written(result, Optional.empty(), failed);
+        }
         try {
-            return Written.of(
-                    write(attempt, from, plan, outcome, scheduler.now()) ? result.withEffect(STATUS) : result);
+            Stored stored = store(attempt, from.object(), outcome, status -> {
+                if (!silent) {
+                    status.plan(plan.status() == null ? null : codec.encodeObject(plan.status()), plan.conditions());
+                }
+            });
+            return new Written(
+                    stored.changed() ? result.withEffect(STATUS) : result, Optional.empty(), stored.hides(outcome));
         } catch (ApiException e) {
             if (e.conflict()) {
                 return Written.of(result.withoutStatus(new End.Stale(e.status())));
@@ -89,56 +138,34 @@ public final class StatusWriter<S, T> {
         var reported = outcome instanceof Outcome.Failed failed
                 ? failed
                 : new Outcome.Failed(why.step(), why.reason(), why.message(), scheduler.now(), 1);
-        var after = switch (writeWithoutPlan(attempt, Optional.of(from.object()), reported)) {
+        Report report = writeWithoutPlan(attempt, Optional.of(from.object()), reported);
+        var after = switch (report) {
             case WRITTEN -> failed(result, why).withEffect(STATUS);
-            case UNNECESSARY -> failed(result, why);
+            case UNNECESSARY, HIDDEN -> failed(result, why);
             case REFUSED, FAILED -> result.withoutStatus(new End.Failed(why));
         };
-        return new Written(after, Optional.of(why));
+        return new Written(after, Optional.of(why), outcome instanceof Outcome.Failed && report.needsEvent());
     }
 
     private static ReconcileResult failed(ReconcileResult result, Failure status) {
         return result.end() instanceof End.Failed ? result : result.withEnd(new End.Failed(status));
     }
 
-    private boolean write(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, Instant now) {
-        boolean silent = plan.status() == null && plan.conditions().isEmpty();
-        if (!StatusDocument.open(kind)) {
-            return !silent && replace(attempt, from.object(), closed(from, plan, now));
-        }
-        JsonObject live = live(from.object());
-        long generation = from.meta().generation();
-        var reconciled = StatusDocument.reconciled(outcome);
-        if (silent) {
-            boolean nothing = plan.steps().isEmpty() && !(outcome instanceof Outcome.Failed);
-            return !nothing
-                    && replace(attempt, from.object(), StatusDocument.withoutPlan(reconciled, live, generation, now));
-        }
-        var conditions = StatusDocument.with(plan.conditions(), reconciled);
-        return replace(attempt, from.object(), StatusDocument.of(fields(plan), conditions, live, generation, now));
-    }
-
-    // the status of a built-in kind is what the plan reports, and nothing else
-    private JsonObject closed(Snapshot<S, T> from, Plan<T> plan, Instant now) {
-        return StatusDocument.withConditions(fields(plan), plan.conditions(), live(from.object()), now);
-    }
-
-    private JsonObject fields(Plan<T> plan) {
-        return plan.status() == null ? new JsonObject() : codec.encodeObject(plan.status());
-    }
-
-    private static JsonObject live(JsonObject object) {
-        return Json.object(object, "status");
-    }
-
     /** What became of a status write without a plan. */
     public enum Report {
         WRITTEN,
-        /** The status says so already, or the resource does not exist or has no place for it. */
+        /** The status says so already, or the resource does not exist. */
         UNNECESSARY,
+        /** The status has no place for it, or shows the failure of another controller there. */
+        HIDDEN,
         /** The API server never accepts it, for example because the kind has no status subresource. */
         REFUSED,
-        FAILED
+        FAILED;
+
+        /** Tells whether only an Event can tell the user. */
+        public boolean needsEvent() {
+            return this == HIDDEN || this == REFUSED;
+        }
     }
 
     /**
@@ -147,17 +174,15 @@ public final class StatusWriter<S, T> {
      * @param object the resource; empty if it does not exist
      */
     public Report writeWithoutPlan(ReconcileAttempt attempt, Optional<JsonObject> object, Outcome.Failed outcome) {
-        if (object.isEmpty() || !StatusDocument.open(kind)) {
-            return Report.UNNECESSARY;
+        if (object.isEmpty() || !open) {
+            return object.isEmpty() ? Report.UNNECESSARY : Report.HIDDEN;
         }
-        JsonObject live = object.get();
-        var status = StatusDocument.withoutPlan(
-                StatusDocument.reconciled(outcome),
-                live(live),
-                Json.number(0, live, "metadata", "generation"),
-                scheduler.now());
         try {
-            return replace(attempt, live, status) ? Report.WRITTEN : Report.UNNECESSARY;
+            Stored stored = store(attempt, object.get(), outcome, status -> {});
+            if (stored.hides(outcome)) {
+                return Report.HIDDEN;
+            }
+            return stored.changed() ? Report.WRITTEN : Report.UNNECESSARY;
         } catch (ApiException e) {
             return e.conflict() || PASSING.contains(e.code()) ? Report.FAILED : Report.REFUSED;
         } catch (KubeApi.NoReplyException | StaleObservationException e) {
@@ -165,27 +190,98 @@ public final class StatusWriter<S, T> {
         }
     }
 
-    /** Replaces the status of an object, and tells whether that was necessary. */
-    private boolean replace(ReconcileAttempt attempt, JsonObject object, JsonObject status) {
-        var target = new ObjectRef(KindRef.of(kind), Json.key(object));
-        if (Json.equal(status, live(object))
-                || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, object)) {
-            return false;
-        }
-        var uid = Json.uid(object);
-        try {
-            writer.status(attempt, target, uid, status, StatusDocument.changedFields(live(object), status));
-        } catch (ApiException e) {
-            // if another resource has taken the name, the UID is not the one that the patch tests for
-            if (e.notFound()
-                    || (e.code() == UNPROCESSABLE && writer.find(target, uid).isEmpty())) {
-                // The cache is behind. Children of a resource that no longer exists are garbage-collected, and would be
-                // created again from this observation.
-                writer.gone(attempt, target, uid);
-                throw new StaleObservationException(target.key() + " no longer exists: " + e.getMessage());
+    /** Forgets a resource that no longer exists. */
+    public void forget(ResourceKey key) {
+        overwritten.remove(key);
+    }
+
+    /** Merges a report into the status of the observed resource. After a conflict it does so with the current one. */
+    private Stored store(
+            ReconcileAttempt attempt, JsonObject observed, Outcome outcome, Consumer<StatusDocument> plan) {
+        var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
+        String uid = Json.uid(observed);
+        long generation = Json.number(0, observed, "metadata", "generation");
+        JsonObject object = attempt.result(target).orElse(observed);
+        for (int tried = 1; ; tried++) {
+            JsonObject before = Json.object(object, "status");
+            var owners = StatusOwners.of(object, writer.statusManager(), custom);
+            var document = new StatusDocument(
+                    before,
+                    owners,
+                    type -> owners.ownsCondition(type, reportedTypes::contains),
+                    open,
+                    generation,
+                    scheduler.now());
+            plan.accept(document);
+            complete(document, attempt, object, generation, outcome);
+            JsonObject status = document.json();
+            if (Json.equal(status, before)
+                    || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, object)) {
+                return new Stored(before, false);
             }
-            throw e;
+            try {
+                JsonObject result =
+                        writer.status(attempt, target, object, status, StatusDocument.changedFields(before, status));
+                foreignFailure(object, generation).ifPresent(failure -> overwritten.put(target.key(), failure));
+                return new Stored(Json.object(result, "status"), true);
+            } catch (ApiException e) {
+                // if another resource has taken the name, the UID is not the one that the patch tests for
+                if (!e.notFound() && !e.conflict() && e.code() != UNPROCESSABLE) {
+                    throw e;
+                }
+                Optional<JsonObject> current = e.notFound() ? Optional.empty() : writer.find(target, uid);
+                if (current.isEmpty()) {
+                    // The cache is behind. Children of a resource that no longer exists are garbage-collected, and
+                    // would
+                    // be created again from this observation.
+                    writer.gone(attempt, target, uid);
+                    throw new StaleObservationException(target.key() + " no longer exists: " + e.getMessage());
+                }
+                if (!e.conflict() || tried == ATTEMPTS) {
+                    throw e;
+                }
+                object = current.get();
+            }
         }
-        return true;
+    }
+
+    /** Adds what the library knows to what the plan has reported. */
+    private void complete(
+            StatusDocument document, ReconcileAttempt attempt, JsonObject object, long generation, Outcome outcome) {
+        if (reportedTypes.size() < MOST_TYPES) {
+            reportedTypes.addAll(document.types());
+        }
+        if (custom) {
+            document.doubtReady(
+                    outcome, () -> open ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
+        }
+        if (!open) {
+            return;
+        }
+        // A controller of this operator ends its own failure. Another manager may be gone, as after a restore from a
+        // backup:
+        // its failure counts once it has written it a second time.
+        boolean yields = foreignFailure(object, generation)
+                .filter(failure -> failure.equals(overwritten.get(attempt.key()))
+                        || StatusOwners.authorOf(object, Condition.RECONCILED)
+                                .filter(writer.managers()::writesStatus)
+                                .isPresent())
+                .isPresent();
+        if (yields) {
+            document.keep(Condition.RECONCILED);
+        } else {
+            document.report(StatusDocument.reconciled(outcome));
+        }
+    }
+
+    /** The generation and reason of a failure that another manager reports for this generation. */
+    private Optional<String> foreignFailure(JsonObject object, long generation) {
+        return StatusDocument.condition(Json.object(object, "status"), Condition.RECONCILED)
+                .filter(condition -> Json.text(condition, "status").equals(Condition.Status.FALSE.text())
+                        && Json.number(0, condition, "observedGeneration") == generation)
+                .filter(condition -> StatusOwners.authorOf(object, Condition.RECONCILED)
+                        .filter(author -> !author.equals(writer.statusManager()))
+                        .isPresent())
+                .map(condition -> generation + " " + Json.text(condition, "reason"));
     }
 }

@@ -4,15 +4,17 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ModelKind;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
+import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
-import io.operatorlib.internal.engine.attempt.NotOwnedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.observe.Caches;
@@ -29,14 +31,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Carries out one step of a plan, unless it would change nothing.
  *
- * <p><b>Guarantees.</b> An object with an owner reference to the resource is created only while the resource exists and
+ * <p><b>Guarantees.</b> An object with an owner reference to the resource is created or adopted only while the resource exists and
  * is not being deleted; otherwise the step is skipped. An existing object that does not belong to the resource is not
- * taken over. An object of a kind that the API server does not serve does not exist, so that its deletion succeeds.
+ * taken over: see {@link Owners}. An object of a kind that the API server does not serve does not exist, so that its deletion succeeds.
  * Deletes and patches name the UID of the observed object, so they cannot reach a successor of its name.
  */
 public final class StepRunner<S, T> {
@@ -45,6 +48,7 @@ public final class StepRunner<S, T> {
     private final Codec codec;
     private final Caches caches;
     private final Writer writer;
+    private final Applier applier;
     private final Map<Class<?>, KindRef> declared = new HashMap<>();
 
     public StepRunner(Controller<S, T> controller, Codec codec, Caches caches, Writer writer) {
@@ -53,6 +57,12 @@ public final class StepRunner<S, T> {
         this.codec = codec;
         this.caches = caches;
         this.writer = writer;
+        KindRef primary = KindRef.of(controller.kind());
+        BiPredicate<ResourceKey, String> exists = (key, uid) -> caches.of(primary)
+                .get(key)
+                .filter(object -> object.uid().equals(uid))
+                .isPresent();
+        this.applier = new Applier(writer, new Owners(primary, writer.managers(), writer.applier(), exists));
         selections()
                 .forEach(selection -> selection
                         .kind()
@@ -82,7 +92,10 @@ public final class StepRunner<S, T> {
         if (step instanceof Step.Delete delete) {
             return "Delete " + named(delete.target());
         }
-        return "Perform " + DeprecatedTypes.actionOf((Step.Perform) step);
+        if (step instanceof Step.DeleteWithPropagation delete) {
+            return "Delete " + named(delete.target());
+        }
+        return FailureCauses.PERFORM + DeprecatedTypes.actionOf((Step.Perform) step);
     }
 
     private String named(KubernetesObject object) {
@@ -129,54 +142,37 @@ public final class StepRunner<S, T> {
             return apply(attempt, desired(apply.object(), from), from);
         }
         if (step instanceof Step.Patch patch) {
-            return patch(attempt, patch.target(), patch.patch(), false);
+            return patch(attempt, patch.target(), patch.patch(), false, from);
         }
         if (step instanceof Step.PatchItems patch) {
-            return patch(attempt, patch.target(), patch.patch(), true);
+            return patch(attempt, patch.target(), patch.patch(), true, from);
         }
         if (step instanceof Step.Delete delete) {
-            return delete(attempt, delete);
+            return delete(attempt, delete, DeletionPropagation.BACKGROUND);
+        }
+        if (step instanceof Step.DeleteWithPropagation delete) {
+            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation());
         }
         return perform(attempt, DeprecatedTypes.actionOf((Step.Perform) step), from);
     }
 
-    private record Desired(ObjectRef target, JsonObject object) {}
-
-    private Desired desired(KubernetesObject object, Snapshot<S, T> from) {
+    private DesiredObject desired(KubernetesObject object, Snapshot<S, T> from) {
         KindRef kind = kind(object)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the kind of a " + object.getClass().getSimpleName()
                                 + " is not known: set its apiVersion and kind, or declare the class with"
                                 + " ModelKind.of(...)"));
-        JsonObject json = ObjectCodec.encode(codec, object);
-        json.addProperty("apiVersion", kind.apiVersion());
-        json.addProperty("kind", kind.kind());
-        JsonObject meta = Json.object(json, "metadata");
-        if (!writer.client().located(kind).namespaced()) {
-            meta.remove("namespace");
-            if (ours(json, from) && !from.meta().namespace().isEmpty()) {
-                throw new IllegalArgumentException(kind.kind() + " is cluster-scoped, and Kubernetes deletes"
-                        + " cluster-scoped objects whose owner is in a namespace: leave out the owner reference, and"
-                        + " delete the object with a finalizer");
-            }
-        } else if (Json.text(meta, "namespace").isEmpty()) {
-            meta.addProperty("namespace", from.meta().namespace());
-        }
-        return new Desired(new ObjectRef(kind, Json.key(json)), json);
+        return DesiredObject.of(writer.client().located(kind), ObjectCodec.encode(codec, object), from.meta());
     }
 
-    private boolean create(ReconcileAttempt attempt, Desired desired, Snapshot<S, T> from) {
-        if (ours(desired.object(), from) && !alive(attempt, from)) {
+    private boolean create(ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from) {
+        if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
             return false;
         }
         try {
-            writer.create(attempt, desired.target(), desired.object());
+            writer.create(attempt, desired.target(), desired.json());
         } catch (ApiException e) {
-            if (e.alreadyExists() && createdUnseen(desired.target(), from)) {
-                writer.unknown(attempt, desired.target());
-                throw new StaleObservationException(e.status());
-            }
-            throw served(desired.target(), e);
+            throw e.alreadyExists() ? taken(attempt, desired.target(), from, e) : served(desired.target(), e);
         }
         return true;
     }
@@ -186,67 +182,52 @@ public final class StepRunner<S, T> {
     }
 
     /**
-     * Tells whether the object was created by this operator before a restart, or by a request whose reply was
-     * lost, and is not in the cache yet.
+     * Finds out why a name is taken. This operator may have created the object itself, before a restart or by a request whose
+     * reply was lost, and the cache does not show it yet.
      */
-    private boolean createdUnseen(ObjectRef target, Snapshot<S, T> from) {
-        boolean seen = caches.holding(target.kind()).stream()
-                .anyMatch(cache -> cache.get(target.key()).isPresent());
-        return !seen
-                && writer.client()
-                        .find(target.kind(), target.key())
-                        .filter(object -> ours(object, from))
-                        .isPresent();
+    private RuntimeException taken(ReconcileAttempt attempt, ObjectRef target, Snapshot<S, T> from, ApiException e) {
+        Optional<StoredObject> cached = caches.holding(target.kind()).stream()
+                .flatMap(cache -> cache.get(target.key()).stream())
+                .findFirst();
+        if (cached.filter(object -> object.owners().contains(from.meta().uid())).isPresent()) {
+            return e;
+        }
+        Optional<JsonObject> live = writer.client().find(target.kind(), target.key());
+        if (cached.isEmpty() && live.filter(object -> ours(object, from)).isPresent()) {
+            writer.unknown(attempt, target);
+            return new StaleObservationException(e.status());
+        }
+        return live.<RuntimeException>flatMap(object -> Owners.controlledByAnother(target, object, from.meta()))
+                .orElse(e);
     }
 
-    private boolean apply(ReconcileAttempt attempt, Desired desired, Snapshot<S, T> from) {
-        ObjectRef target = desired.target();
-        Optional<JsonObject> live;
+    private boolean apply(ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from) {
         try {
-            live = live(target);
-        } catch (ApiException e) {
-            throw served(target, e);
-        }
-        if (live.isEmpty()) {
-            if (ours(desired.object(), from) && !alive(attempt, from)) {
+            Optional<JsonObject> live = live(attempt, desired.target());
+            if (live.isPresent()) {
+                // while the resource is deleted with --cascade=orphan, its children lose their references for good
+                boolean adopts = ours(desired.json(), from) && !ours(live.get(), from);
+                return (!adopts || alive(attempt, from, true))
+                        && applier.update(attempt, desired, live.get(), from.meta());
+            }
+            if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
                 return false;
             }
-        } else {
-            JsonObject there = live.get();
-            if (ServerSideApplyDiff.test(there, desired.object(), writer.applier())
-                    || writer.noOpWrites().test(target, NoOpWriteCache.Part.APPLIED, desired.object(), there)) {
-                return takeOver(attempt, target, there);
-            }
-            if (ours(desired.object(), from) && !ours(there, from) && !appliedByUs(there)) {
-                throw new NotOwnedException(target + " exists already and does not belong to this resource");
-            }
-        }
-        JsonObject result;
-        try {
-            result = writer.apply(attempt, target, desired.object());
+            applier.create(attempt, desired, from.meta());
+            return true;
         } catch (ApiException e) {
-            throw served(target, e);
-        }
-        takeOver(attempt, target, result);
-        return true;
-    }
-
-    private boolean takeOver(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
-        try {
-            return writer.takeOver(attempt, target, object);
-        } catch (ApiException e) {
-            if (e.conflict() || e.notFound()) {
-                throw new StaleObservationException(e.status());
-            }
-            throw e;
+            throw served(desired.target(), e);
         }
     }
 
     /** @param items whether lists of items with names are merged by their names */
-    private boolean patch(ReconcileAttempt attempt, Step.Target of, Map<String, ?> change, boolean items) {
+    private boolean patch(
+            ReconcileAttempt attempt, Step.Target of, Map<String, ?> change, boolean items, Snapshot<S, T> from) {
         ObjectRef target = target(of).orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
         JsonObject patch = codec.encodePatch(change);
-        Optional<JsonObject> live = live(target);
+        Owners.checkScope(new ObjectRef(writer.client().located(target.kind()), target.key()), patch, from.meta());
+        JsonObject content = patch;
+        Optional<JsonObject> live = live(attempt, target);
         if (items) {
             JsonObject there = live.orElseThrow(() -> new StaleObservationException(target + " no longer exists"));
             patch = NamedItems.mergePatch(there, patch);
@@ -259,11 +240,17 @@ public final class StepRunner<S, T> {
             }
             if (Json.equal(Json.merged(there, patch), there)
                     || writer.noOpWrites().test(target, NoOpWriteCache.Part.PATCHED, guarded, there)) {
+                writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.PATCHED);
                 return false;
             }
         }
         try {
-            writer.mergePatch(attempt, target, guarded);
+            writer.paced(
+                    attempt,
+                    target,
+                    NoOpWriteCache.Part.PATCHED,
+                    content,
+                    () -> writer.mergePatch(attempt, target, guarded));
         } catch (ApiException e) {
             if (e.conflict() || e.notFound()) {
                 throw new StaleObservationException(e.status());
@@ -278,7 +265,7 @@ public final class StepRunner<S, T> {
         return Json.with(patch, "metadata", meta);
     }
 
-    private boolean delete(ReconcileAttempt attempt, Step.Delete step) {
+    private boolean delete(ReconcileAttempt attempt, Step.Delete step, DeletionPropagation propagation) {
         Optional<ObjectRef> known = target(step.target());
         if (known.isEmpty()) {
             return false;
@@ -294,7 +281,8 @@ public final class StepRunner<S, T> {
         var options = DeleteOptions.DEFAULT
                 .uid(uid)
                 .resourceVersion(step.resourceVersion())
-                .grace(step.grace());
+                .grace(step.grace())
+                .propagation(propagation); // by default the API server would orphan the pods of a Job
         try {
             writer.delete(attempt, target, options, uid);
         } catch (ApiException e) {
@@ -325,7 +313,7 @@ public final class StepRunner<S, T> {
         for (RegisteredHandler<S, T> registered : handlers) {
             if (registered.accepts(action)) {
                 attempt.allow(registered.deadline());
-                try (var running = new RunningAction(attempt, writer, codec)) {
+                try (var running = new RunningAction(attempt, writer, codec, from.meta())) {
                     registered.handler().handle(action, from.seen(), running);
                 } finally {
                     attempt.allowAgain();
@@ -341,8 +329,14 @@ public final class StepRunner<S, T> {
         return kind(target).map(kind -> new ObjectRef(kind, target.key()));
     }
 
-    /** The current object: from the cache where all objects of its kind are cached whole, else from the API server. */
-    private Optional<JsonObject> live(ObjectRef target) {
+    /**
+     * The current object: as an earlier step of this plan has left it, or from the cache where all objects of its kind are
+     * cached whole, else from the API server.
+     */
+    private Optional<JsonObject> live(ReconcileAttempt attempt, ObjectRef target) {
+        if (attempt.hasWritten(target)) {
+            return attempt.result(target).or(() -> writer.client().find(target.kind(), target.key()));
+        }
         return caches.find(target.kind())
                 .filter(cache -> cache.covers(target.key()))
                 .map(cache -> cache.get(target.key()).map(StoredObject::json))
@@ -350,31 +344,22 @@ public final class StepRunner<S, T> {
     }
 
     private static boolean ours(JsonObject object, Snapshot<?, ?> from) {
-        return Json.objects(object, "metadata", "ownerReferences").stream()
-                .anyMatch(owner -> Json.text(owner, "uid").equals(from.meta().uid()));
-    }
-
-    // another client has removed the owner reference: the apply restores it
-    private boolean appliedByUs(JsonObject live) {
-        return Json.objects(live, "metadata", "managedFields").stream()
-                .anyMatch(entry -> writer.managers().ours(Json.text(entry, "manager"))
-                        && Json.text(entry, "operation").equals("Apply"));
+        return Owners.include(object, from.meta().uid());
     }
 
     /**
-     * Tells whether the resource exists and is not being deleted. If all of its children had been created before, a
-     * missing child may have been garbage-collected together with the resource; then the API server is asked, not the
-     * cache.
+     * Tells whether the resource exists and is not being deleted.
      *
+     * @param doubtful whether the child may be the garbage collector's work; then the API server is asked, not only the cache
      * @throws StaleObservationException if the cache is out of date
      */
-    private boolean alive(ReconcileAttempt attempt, Snapshot<S, T> from) {
+    private boolean alive(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
         var owner = new ObjectRef(KindRef.of(controller.kind()), from.key());
         boolean shown = caches.of(owner.kind())
                 .get(from.key())
                 .filter(object -> object.uid().equals(from.meta().uid()) && !object.deleting())
                 .isPresent();
-        if (shown && reconciledBefore(from) && !lives(owner, from)) {
+        if (shown && doubtful && !lives(owner, from)) {
             writer.gone(attempt, owner, from.meta().uid());
             throw new StaleObservationException(owner + " no longer exists or is being deleted");
         }

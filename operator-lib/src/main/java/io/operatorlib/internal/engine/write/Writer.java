@@ -1,7 +1,9 @@
 package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.json.Json;
@@ -72,12 +74,23 @@ public final class Writer {
 
     /** Applies an object, and returns the result. */
     JsonObject apply(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
-        JsonObject result =
-                send(attempt, target, () -> client.apply(target.kind(), target.key(), object, applier, true));
-        if (!ServerSideApplyDiff.test(result, object, applier)) {
-            noOpWrites.remember(target, NoOpWriteCache.Part.APPLIED, object, result);
+        return send(attempt, target, () -> client.apply(target.kind(), target.key(), object, applier, true));
+    }
+
+    UnstableObjects unstable() {
+        return repeatedWrites.unstable();
+    }
+
+    /** Changes an existing object, unless its content is {@linkplain UnstableObjects another one in each plan}. */
+    void paced(
+            ReconcileAttempt attempt, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, Runnable write) {
+        if (attempt.hasWritten(target)) {
+            write.run(); // several steps of one plan are no series
+            return;
         }
-        return result;
+        unstable().check(attempt.key(), target, part, content, scheduler.nanoTime());
+        write.run();
+        unstable().written(attempt.key(), target, part, content, attempt.began());
     }
 
     /**
@@ -111,33 +124,46 @@ public final class Writer {
     }
 
     /**
-     * Replaces the whole status of the object with this UID.
+     * Replaces the whole status of an object in the given version, and returns the result.
      *
      * @param changed the fields that differ from the current status
      */
-    void status(ReconcileAttempt attempt, ObjectRef target, String uid, JsonObject status, List<String> changed) {
+    JsonObject status(
+            ReconcileAttempt attempt, ObjectRef target, JsonObject object, JsonObject status, List<String> changed) {
         repeatedWrites.statusChanges(attempt.key(), changed);
         var operations = new JsonArray();
-        var test = new JsonObject();
-        test.addProperty("op", "test");
-        test.addProperty("path", "/metadata/uid");
-        test.addProperty("value", uid);
-        operations.add(test);
-        var add = new JsonObject();
-        add.addProperty("op", "add");
-        add.addProperty("path", "/status");
-        add.add("value", status);
-        operations.add(add);
+        operations.add(operation("test", "/metadata/uid", new JsonPrimitive(Json.uid(object))));
+        operations.add(operation("add", "/status", status));
+        // the server takes it as a precondition, and answers 409
+        operations.add(
+                operation("replace", "/metadata/resourceVersion", new JsonPrimitive(Json.resourceVersion(object))));
         JsonObject result = send(
-                attempt, target, () -> client.jsonPatch(target.kind(), target.key(), "status", operations, manager));
+                attempt,
+                target,
+                () -> client.jsonPatch(target.kind(), target.key(), "status", operations, statusManager()));
         if (!Json.equal(status, Json.object(result, "status"))) {
             noOpWrites.remember(target, NoOpWriteCache.Part.STATUS, status, result);
         }
+        return result;
+    }
+
+    /** The field manager under which the controller writes the status. */
+    String statusManager() {
+        return managers.ofStatus(applier);
+    }
+
+    private static JsonObject operation(String name, String path, JsonElement value) {
+        var operation = new JsonObject();
+        operation.addProperty("op", name);
+        operation.addProperty("path", path);
+        operation.add("value", value);
+        return operation;
     }
 
     /** Deletes the object. If it does not exist any more, the delete has succeeded. */
     void delete(ReconcileAttempt attempt, ObjectRef target, DeleteOptions options, String uid) {
         unknownUnlessReplied(attempt, target, () -> client.delete(target.kind(), target.key(), options));
+        attempt.wrote(target, Optional.empty());
         pendingWrites.deleted(attempt.key(), target, uid, scheduler.nanoTime());
         repeatedWrites.written(attempt.key(), target, uid);
     }
@@ -161,6 +187,7 @@ public final class Writer {
 
     private JsonObject send(ReconcileAttempt attempt, ObjectRef target, Supplier<JsonObject> request) {
         JsonObject result = unknownUnlessReplied(attempt, target, request);
+        attempt.wrote(target, Optional.of(result));
         pendingWrites.written(attempt.key(), target, result, scheduler.nanoTime());
         repeatedWrites.written(attempt.key(), target, Json.resourceVersion(result));
         return result;

@@ -2,6 +2,7 @@ package io.operatorlib.testing.cluster.controllers;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
@@ -236,7 +237,7 @@ final class GarbageCollector {
         var options = DeleteOptions.DEFAULT
                 .uid(object.uid())
                 .resourceVersion(object.resourceVersion()) // a later version may have been orphaned
-                .propagation(blocks ? DeleteOptions.Propagation.FOREGROUND : DeleteOptions.Propagation.BACKGROUND);
+                .propagation(blocks ? DeletionPropagation.FOREGROUND : DeletionPropagation.BACKGROUND);
         client.delete(object.kind(), object.key(), options);
         LOG.debug("collected kind={} key={}", object.kind(), object.key());
         return true;

@@ -172,7 +172,8 @@ class TakeOverTest {
         world.greet("hello", "none");
         var first = start("first", false);
         world.settle("hello");
-        long before = Long.parseLong(Json.resourceVersion(world.greeting("hello").orElseThrow()));
+        long before =
+                Long.parseLong(Json.resourceVersion(world.greeting("hello").orElseThrow()));
         changeEveryKind();
         first.crash();
 

@@ -1,11 +1,5 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import io.kubernetes.client.openapi.models.V1beta1DeviceClass;
-import io.operatorlib.UntypedKind;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import io.operatorlib.testing.ApiFault;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.CRDS;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITOR;
 import static io.operatorlib.enginetests.engine.watching.OtherKinds.MONITORS;
@@ -14,17 +8,23 @@ import static io.operatorlib.enginetests.engine.watching.OtherKinds.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1beta1DeviceClass;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.UntypedKind;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A controller whose children have a kind that is not installed yet, or was removed. */
 class MissingKindsTest {
@@ -120,10 +120,12 @@ class MissingKindsTest {
     void aBuiltInKindThatIsOwnedByItsClassMayBeMissingToo() {
         try (var world = new World()) {
             var served = new TreeSet<Boolean>();
-            world.start(Controller.of(World.GREETING).owns(V1beta1DeviceClass.class).reconcile(seen -> {
-                served.add(seen.served(UntypedKind.of("resource.k8s.io/v1beta1", "DeviceClass")));
-                return Plan.of(new GreetingStatus(1));
-            }));
+            world.start(Controller.of(World.GREETING)
+                    .owns(V1beta1DeviceClass.class)
+                    .reconcile(seen -> {
+                        served.add(seen.served(UntypedKind.of("resource.k8s.io/v1beta1", "DeviceClass")));
+                        return Plan.of(new GreetingStatus(1));
+                    }));
             world.greet("hello", "one");
             world.settle("hello");
 

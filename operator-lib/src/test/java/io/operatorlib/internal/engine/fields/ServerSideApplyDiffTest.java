@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.fields;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

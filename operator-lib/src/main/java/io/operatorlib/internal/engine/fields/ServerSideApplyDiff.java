@@ -1,48 +1,38 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.fields;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.custom.Quantity;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a server-side apply would change nothing: the entry of our field manager in the live object covers
- * exactly the fields of the desired object, and the values are equal. In doubt the answer is no, because an unnecessary
- * request does no damage.
- *
- * <p>The {@code fieldsV1} of the entry also shows how the server merges each list and map, so no schema is needed: a
- * leaf is replaced as a whole, {@code f:} marks a member of an object, {@code k:} an item of a list that is merged by
- * keys, and {@code v:} an element of a set. (Kubernetes documentation, Server-Side Apply; structured-merge-diff,
- * fieldpath serialization.)
+ * exactly the fields of the desired object, the values are equal, and the items of lists are in the same order. In doubt
+ * the answer is no, because an unnecessary request does no damage. No schema is needed: see {@link ManagedFields}.
  */
-final class ServerSideApplyDiff {
-    private static final String ITSELF = ".";
-
+public final class ServerSideApplyDiff {
     /** Fields that identify the object: the server does not list them as managed fields. */
     private static final Set<String> UNMANAGED = Set.of("apiVersion", "kind");
 
     private static final Set<String> UNMANAGED_META = Set.of("name", "namespace");
 
-    private static final Path ROOT = new Path("", "", 0);
-
-    /** Members with quantities, which the server normalizes: {@code 1000m} becomes {@code 1}. */
+    /** Members of built-in kinds with quantities, which the server normalizes: {@code 1000m} becomes {@code 1}. */
     private static final Set<String> QUANTITY_MAPS =
             Set.of("limits", "requests", "capacity", "hard", "allocatable", "overhead");
 
-    private static final Set<String> QUANTITIES = Set.of("sizeLimit", "divisor");
+    private static final Set<String> QUANTITIES = Set.of("emptyDir.sizeLimit", "resourceFieldRef.divisor");
 
     /** A position in the object: the name of the member and that of its parent. */
-    private record Path(String parent, String name, int depth) {
+    private record Path(boolean builtIn, String parent, String name, int depth) {
         Path to(String member) {
-            return new Path(name, member, depth + 1);
+            return new Path(builtIn, name, member, depth + 1);
         }
 
         boolean root() {
@@ -54,34 +44,28 @@ final class ServerSideApplyDiff {
         }
 
         boolean quantity() {
-            return QUANTITY_MAPS.contains(parent) || QUANTITIES.contains(name);
+            return builtIn && (QUANTITY_MAPS.contains(parent) || QUANTITIES.contains(parent + "." + name));
         }
     }
 
     private ServerSideApplyDiff() {}
 
     /** Compares the live object, with its managed fields, with the one that would be applied. */
-    static boolean test(JsonObject live, JsonObject desired, String manager) {
-        return entry(live, desired, manager)
-                .map(fields -> membersMatch(ROOT, desired, live, fields))
+    public static boolean test(JsonObject live, JsonObject desired, String manager) {
+        String apiVersion = Json.text(desired, "apiVersion");
+        boolean builtIn = BuiltInKinds.known(KindRef.assumed(apiVersion, Json.text(desired, "kind")))
+                .isPresent();
+        return ManagedFields.applied(live, manager)
+                .filter(entry -> Json.text(entry, "apiVersion").equals(apiVersion))
+                .map(entry -> membersMatch(new Path(builtIn, "", "", 0), desired, live, ManagedFields.fields(entry)))
                 .orElse(false);
-    }
-
-    private static Optional<JsonObject> entry(JsonObject live, JsonObject desired, String manager) {
-        return Json.objects(live, "metadata", "managedFields").stream()
-                .filter(entry -> Json.text(entry, "manager").equals(manager)
-                        && Json.text(entry, "operation").equals("Apply")
-                        && Json.text(entry, "subresource").isEmpty()
-                        && Json.text(entry, "apiVersion").equals(Json.text(desired, "apiVersion")))
-                .map(entry -> Json.object(entry, "fieldsV1"))
-                .findFirst();
     }
 
     private static boolean matches(Path path, JsonElement desired, @Nullable JsonElement live, JsonObject fields) {
         if (live == null) {
             return false;
         }
-        if (leaf(fields)) {
+        if (ManagedFields.leaf(fields)) {
             return same(path, desired, live);
         }
         if (desired instanceof JsonObject object && live instanceof JsonObject liveObject) {
@@ -91,10 +75,6 @@ final class ServerSideApplyDiff {
             return itemsMatch(path, array, liveArray, fields);
         }
         return false;
-    }
-
-    private static boolean leaf(JsonObject fields) {
-        return fields.isEmpty() || (fields.size() == 1 && fields.has(ITSELF));
     }
 
     private static boolean membersMatch(Path parent, JsonObject desired, JsonObject live, JsonObject fields) {
@@ -129,54 +109,33 @@ final class ServerSideApplyDiff {
     }
 
     private static int children(JsonObject fields) {
-        return fields.has(ITSELF) ? fields.size() - 1 : fields.size();
+        return fields.has(ManagedFields.ITSELF) ? fields.size() - 1 : fields.size();
     }
 
+    /** Items of others may stand between ours: an apply leaves them where they are. */
     private static boolean itemsMatch(Path path, JsonArray desired, JsonArray live, JsonObject fields) {
         if (desired.size() != children(fields)) {
             return false;
         }
-        Set<String> matched = new HashSet<>();
-        for (JsonElement item : desired) {
-            boolean found = false;
-            for (var field : fields.entrySet()) {
-                if (!matched.contains(field.getKey())
-                        && field.getValue() instanceof JsonObject inner
-                        && itemMatches(path, item, live, field.getKey(), inner)) {
-                    matched.add(field.getKey());
-                    found = true;
-                    break;
-                }
+        var owned = new OwnedItems(fields);
+        var matched = new HashSet<String>();
+        for (JsonElement item : live) {
+            String edge = owned.edgeOf(item);
+            if (edge == null) {
+                continue;
             }
-            if (!found) {
+            int position = matched.size();
+            if (!matched.add(edge) || !itemMatches(path, desired.get(position), item, edge, fields)) {
                 return false;
             }
         }
-        return true;
+        return matched.size() == desired.size();
     }
 
-    private static boolean itemMatches(Path path, JsonElement item, JsonArray live, String field, JsonObject fields) {
-        if (field.startsWith("v:")) {
-            var value = JsonParser.parseString(field.substring(2));
-            return Json.equal(item, value) && live.asList().stream().anyMatch(other -> Json.equal(other, value));
-        }
-        if (!field.startsWith("k:") || !(item instanceof JsonObject object)) {
-            return false;
-        }
-        var keys = JsonParser.parseString(field.substring(2)).getAsJsonObject();
-        // the entry also contains a key that the desired item leaves to the default of the server
-        boolean ours = keys.entrySet().stream()
-                .allMatch(key -> !object.has(key.getKey()) || Json.equal(object.get(key.getKey()), key.getValue()));
-        if (!ours) {
-            return false;
-        }
-        List<JsonObject> candidates = live.asList().stream()
-                .filter(JsonObject.class::isInstance)
-                .map(JsonObject.class::cast)
-                .filter(other ->
-                        keys.entrySet().stream().allMatch(key -> Json.equal(other.get(key.getKey()), key.getValue())))
-                .toList();
-        return candidates.size() == 1 && matches(path.to("[]"), object, candidates.get(0), fields);
+    private static boolean itemMatches(Path path, JsonElement desired, JsonElement live, String edge, JsonObject list) {
+        return edge.startsWith("v:")
+                ? Json.equal(desired, live)
+                : matches(path.to("[]"), desired, live, list.getAsJsonObject(edge));
     }
 
     private static boolean same(Path path, JsonElement desired, JsonElement live) {
@@ -193,12 +152,12 @@ final class ServerSideApplyDiff {
                 && sameQuantity(a.getAsString(), b.getAsString());
     }
 
+    /** The server keeps the kind of suffix, so {@code 1Ki} and {@code 1024} are stored differently. */
     private static boolean sameQuantity(String a, String b) {
         try {
-            return Quantity.fromString(a)
-                            .getNumber()
-                            .compareTo(Quantity.fromString(b).getNumber())
-                    == 0;
+            Quantity one = Quantity.fromString(a);
+            Quantity other = Quantity.fromString(b);
+            return one.getNumber().compareTo(other.getNumber()) == 0 && one.getFormat() == other.getFormat();
         } catch (RuntimeException notAQuantity) {
             return false;
         }

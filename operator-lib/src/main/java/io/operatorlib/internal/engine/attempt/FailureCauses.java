@@ -1,0 +1,69 @@
+package io.operatorlib.internal.engine.attempt;
+
+import io.operatorlib.Outcome;
+import io.operatorlib.Outcome.Cause;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Derives the cause of a failure from its step and reason. The components of {@link Outcome.Failed} are texts, and users'
+ * tests construct it, so the cause cannot be one more.
+ */
+public final class FailureCauses {
+    /** The beginning of a step that runs an external action. */
+    public static final String PERFORM = "Perform ";
+
+    private static final List<String> WRITES = List.of("Create ", "Apply ", "Patch ", "Delete ");
+
+    /** Kubernetes has no reason of its own for an immutable field, only these words in the messages of its validation. */
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "is immutable|updates to statefulset spec|updates may not change|may not change once set|cannot change roleRef");
+
+    private FailureCauses() {}
+
+    /** The cause of a failure. */
+    public static Cause of(String step, String reason, String message) {
+        if (reason.equals(Failure.DEADLINE)) {
+            return Cause.DEADLINE_EXCEEDED;
+        }
+        if (step.startsWith(PERFORM)) {
+            return Cause.ACTION_FAILED;
+        }
+        if (step.equals(Failure.PLAN)) {
+            return Cause.RECONCILER_FAILED;
+        }
+        return switch (reason) {
+            case "Invalid" -> IMMUTABLE.matcher(message).find() ? Cause.IMMUTABLE : Cause.INVALID;
+            case "BadRequest", "RequestEntityTooLarge" -> Cause.INVALID;
+            case "AlreadyExists" -> Cause.ALREADY_EXISTS;
+            case "KindNotServed", "CrdIncomplete" -> Cause.KIND_NOT_SERVED;
+            case "NoReply",
+                    "Unauthorized",
+                    "TooManyRequests",
+                    "InternalError",
+                    "ServiceUnavailable",
+                    "Timeout",
+                    "ServerTimeout",
+                    "Http401",
+                    "Http408",
+                    "Http429" -> Cause.UNAVAILABLE;
+            case "Undecodable" -> Cause.UNDECODABLE;
+            case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
+            case "NotFound", "Http404", "Conflict", "MethodNotAllowed", "Failed" -> Cause.OTHER;
+            default -> unlisted(reason);
+        };
+    }
+
+    private static Cause unlisted(String reason) {
+        if (reason.startsWith("Http5")) {
+            return Cause.UNAVAILABLE;
+        }
+        // otherwise it is the name of an exception, or a reason that an admission webhook has chosen
+        return reason.endsWith("Exception") || reason.endsWith("Error") ? Cause.RECONCILER_FAILED : Cause.FORBIDDEN;
+    }
+
+    /** Tells whether a step writes an object, given as its kind and name. */
+    public static boolean writes(String step, String object) {
+        return WRITES.stream().anyMatch(verb -> step.equals(verb + object));
+    }
+}

@@ -1,0 +1,28 @@
+package io.operatorlib.internal.engine.attempt;
+
+/** Thrown if the library itself refuses a step, because carrying it out would do damage. */
+public final class StepRefusedException extends RuntimeException {
+    /** An object with the desired name exists, and belongs to somebody else. */
+    public static final String NOT_OWNED = "AlreadyExists";
+
+    /** The desired object is not in the namespace of its owner. */
+    public static final String OTHER_NAMESPACE = "OwnerInOtherNamespace";
+
+    /** The desired object is another one in each plan. */
+    public static final String UNSTABLE = "PlanNotStable";
+
+    private static final long serialVersionUID = 1;
+
+    private final String reason;
+
+    /** @param reason one of the constants */
+    public StepRefusedException(String reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    /** The reason for the condition {@code Reconciled}. */
+    public String reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,139 @@
+package io.operatorlib.internal.engine.fields;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares a server-side apply, so that it removes what the desired object no longer has.
+ *
+ * <p>An apply removes only fields that its manager has applied before and that no other manager owns. The API server counts
+ * the operator's creates and patches as those of another manager, and defaults as those of none. So the managed fields are
+ * rewritten before the apply:
+ *
+ * <ul>
+ *   <li>Before the first apply, what the operator has created or patched becomes applied.
+ *   <li>A field that was applied and is not desired any more ceases to be shared with the operator's patches.
+ *   <li>{@linkplain StaleDefaults Stale defaults} become applied.
+ *   <li>The keys that an earlier release applied as {@code stringData} of a Secret become applied as {@code data}.
+ * </ul>
+ *
+ * <p><b>Guarantees.</b> Entries of other managers stay as they are. A field that was patched after the first apply, and never
+ * applied, stays too: a plan may apply an object and label it. The rewriting changes no value, so a crash before the apply
+ * does no damage.
+ *
+ * @param applier the manager of the controller's applies
+ * @param updater the manager of the operator's creates and patches
+ * @param whole whether the desired object describes the whole object, and not some fields of an object of others
+ */
+public record FieldTakeover(JsonObject desired, String applier, String updater, boolean whole) {
+    /** Members whose entries are independent: if an apply leaves one out, the entries that were only patched stay. */
+    private static final Set<String> MAPS =
+            Set.of("f:metadata", "f:labels", "f:annotations", "f:data", "f:binaryData", "f:spec");
+
+    /** A finalizer stands for work that is still to be done, so only a patch that names it removes it. */
+    private static final List<String> FINALIZERS = List.of("f:metadata", "f:finalizers");
+
+    /** Tells from an object of which only the entries of applies are known whether the others have to be read. */
+    public boolean mayBeNeeded(JsonObject cached) {
+        return ManagedFields.applied(cached, applier)
+                        .map(entry ->
+                                !dropped(ManagedFields.fields(entry), desired).isEmpty())
+                        .orElse(whole)
+                || !StaleDefaults.of(cached, desired, appliedFields(cached)).isEmpty();
+    }
+
+    /** The managed fields that the object needs before the apply; empty if it has them. */
+    public Optional<JsonArray> managedFields(JsonObject live) {
+        Optional<JsonObject> entry = ManagedFields.applied(live, applier);
+        if (entry.filter(other -> !sameVersion(other)).isPresent()) {
+            return Optional.empty(); // its paths are those of another version, which only the server can convert
+        }
+        JsonObject before = appliedFields(live);
+        JsonObject applied = before;
+        JsonObject dropped = dropped(before, desired);
+        boolean released = false;
+        var entries = new JsonArray();
+        for (JsonObject other : ManagedFields.entries(live)) {
+            if (ManagedFields.is(other, updater, "Update") && sameVersion(other)) {
+                JsonObject updated = ManagedFields.fields(other);
+                JsonObject taken = dropped;
+                if (entry.isEmpty() && whole) {
+                    taken = ManagedFields.without(updated, ManagedFields.path(FINALIZERS));
+                    applied = ManagedFields.union(applied, taken);
+                }
+                JsonObject left =
+                        entry.isEmpty() && whole ? finalizers(updated) : ManagedFields.without(updated, taken);
+                released |= !left.equals(updated);
+                add(entries, other, left);
+            } else if (!ManagedFields.is(other, applier, "Apply")) {
+                entries.add(other);
+            }
+        }
+        applied = ManagedFields.union(applied, StaleDefaults.of(live, desired, applied));
+        applied = ManagedFields.union(applied, droppedStringData(before));
+        add(entries, entry.orElseGet(this::newEntry), applied);
+        return released || !applied.equals(before) ? Optional.of(entries) : Optional.empty();
+    }
+
+    private JsonObject appliedFields(JsonObject object) {
+        return ManagedFields.applied(object, applier).map(ManagedFields::fields).orElseGet(JsonObject::new);
+    }
+
+    private boolean sameVersion(JsonObject entry) {
+        return Json.text(entry, "apiVersion").equals(Json.text(desired, "apiVersion"));
+    }
+
+    private static JsonObject finalizers(JsonObject fields) {
+        var only = new JsonObject();
+        if (Json.at(fields, FINALIZERS.toArray(String[]::new)) instanceof JsonObject names) {
+            only.add(FINALIZERS.get(0), Json.with(new JsonObject(), FINALIZERS.get(1), names));
+        }
+        return only;
+    }
+
+    private static void add(JsonArray entries, JsonObject entry, JsonObject fields) {
+        if (!fields.isEmpty()) {
+            entries.add(Json.with(entry, "fieldsV1", fields));
+        }
+    }
+
+    private JsonObject newEntry() {
+        var entry = new JsonObject();
+        entry.addProperty("manager", applier);
+        entry.addProperty("operation", "Apply");
+        entry.add("apiVersion", desired.get("apiVersion"));
+        entry.addProperty("fieldsType", "FieldsV1");
+        return entry;
+    }
+
+    /** The outermost fields of a set that a value does not have. */
+    private static JsonObject dropped(JsonObject fields, @Nullable JsonElement value) {
+        var dropped = new JsonObject();
+        fields.asMap().forEach((edge, below) -> {
+            if (edge.equals(ManagedFields.ITSELF)) {
+                return;
+            }
+            JsonElement part = ManagedFields.follow(value, edge);
+            JsonObject inner = dropped(below.getAsJsonObject(), part);
+            if (part == null && !MAPS.contains(edge)) {
+                dropped.add(edge, new JsonObject());
+            } else if (!inner.isEmpty()) {
+                dropped.add(edge, inner);
+            }
+        });
+        return dropped;
+    }
+
+    private JsonObject droppedStringData(JsonObject applied) {
+        if (!Json.text(desired, "kind").equals("Secret")) {
+            return new JsonObject();
+        }
+        return dropped(Json.with(new JsonObject(), "f:data", Json.object(applied, "f:stringData")), desired);
+    }
+}

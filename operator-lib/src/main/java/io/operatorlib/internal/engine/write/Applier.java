@@ -1,0 +1,130 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Meta;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.engine.fields.ServerSideApplyDiff;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.function.Supplier;
+
+/**
+ * Carries out a server-side apply, unless it would change nothing.
+ *
+ * <p><b>Flow.</b> For an object that exists: compare → check its {@link Owners} → hold back an object that is {@linkplain
+ * UnstableObjects another one in each plan} → {@linkplain FieldTakeover take over the fields} that the apply must remove →
+ * apply → take over from {@linkplain FieldManagers former field managers}.
+ *
+ * <p><b>Guarantees.</b> The request has a precondition, so it reaches only the object that was checked: none if none existed,
+ * and otherwise the one with that UID. An adoption, and an apply for a resource that is being deleted, require the
+ * version that was checked, because the garbage collector may be removing owner references.
+ */
+final class Applier {
+    /**
+     * An apply has no precondition that the object must not exist. But the server ignores a resource version when it creates
+     * the object, and no object has this one: it is that of an empty etcd.
+     */
+    private static final String NO_VERSION = "1";
+
+    private final Writer writer;
+    private final Owners owners;
+
+    Applier(Writer writer, Owners owners) {
+        this.writer = writer;
+        this.owners = owners;
+    }
+
+    /** Applies an object that does not exist. */
+    void create(ReconcileAttempt attempt, DesiredObject desired, Meta resource) {
+        send(attempt, desired, desired.requiring("resourceVersion", NO_VERSION));
+        owners.applies(desired, resource);
+    }
+
+    /** Applies an object that exists, and tells whether that changed it. */
+    boolean update(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
+        ObjectRef target = desired.target();
+        if (ServerSideApplyDiff.test(live, desired.json(), writer.applier())
+                || writer.noOpWrites().test(target, NoOpWriteCache.Part.APPLIED, desired.json(), live)) {
+            owners.applies(desired, resource);
+            writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.APPLIED);
+            return takeOverFromFormer(attempt, target, live);
+        }
+        owners.check(desired, live, resource);
+        writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), () -> {
+            JsonObject checked = takeOverFields(attempt, desired, live, resource);
+            boolean adopts = Owners.include(desired.json(), resource.uid()) && !Owners.include(live, resource.uid());
+            JsonObject guarded = adopts || resource.deleting()
+                    ? desired.requiring("resourceVersion", Json.resourceVersion(checked))
+                    : desired.requiring("uid", Json.uid(live));
+            takeOverFromFormer(attempt, target, send(attempt, desired, guarded));
+        });
+        owners.applies(desired, resource);
+        return true;
+    }
+
+    private JsonObject send(ReconcileAttempt attempt, DesiredObject desired, JsonObject guarded) {
+        JsonObject result =
+                unlessStale(attempt, desired.target(), () -> writer.apply(attempt, desired.target(), guarded));
+        if (!ServerSideApplyDiff.test(result, desired.json(), writer.applier())) {
+            writer.noOpWrites().remember(desired.target(), NoOpWriteCache.Part.APPLIED, desired.json(), result);
+        }
+        return result;
+    }
+
+    /** Returns the object in the version that the apply will meet. */
+    private JsonObject takeOverFields(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
+        var takeover = new FieldTakeover(
+                desired.json(), writer.applier(), writer.managers().operator(), whole(desired, live, resource));
+        if (!takeover.mayBeNeeded(live)) {
+            return live;
+        }
+        ObjectRef target = desired.target();
+        JsonObject current = writer.find(target, Json.uid(live))
+                .orElseThrow(() -> stale(attempt, target, target + " no longer exists"));
+        owners.check(desired, current, resource);
+        return takeover.managedFields(current)
+                .map(entries -> {
+                    var meta = new JsonObject();
+                    meta.addProperty("resourceVersion", Json.resourceVersion(current));
+                    meta.add("managedFields", entries);
+                    JsonObject patch = Json.with(new JsonObject(), "metadata", meta);
+                    return unlessStale(attempt, target, () -> writer.mergePatch(attempt, target, patch));
+                })
+                .orElse(current);
+    }
+
+    /** The operator's creates and patches do not name their controller, so only an owner reference tells whose they are. */
+    private boolean whole(DesiredObject desired, JsonObject live, Meta resource) {
+        return Owners.include(desired.json(), resource.uid())
+                || (Owners.references(live).isEmpty()
+                        && writer.managers().kinds().size() == 1
+                        && !Json.uid(live).equals(resource.uid()));
+    }
+
+    private boolean takeOverFromFormer(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+        return unlessStale(attempt, target, () -> writer.takeOver(attempt, target, object));
+    }
+
+    private <R> R unlessStale(ReconcileAttempt attempt, ObjectRef target, Supplier<R> request) {
+        try {
+            return request.get();
+        } catch (ApiException e) {
+            // a UID that differs from the stored one is refused as a change of an immutable field
+            boolean replaced =
+                    e.causes().stream().anyMatch(cause -> cause.field().equals("metadata.uid"));
+            if (e.conflict() || e.alreadyExists() || replaced || (e.notFound() && !e.namespaceMissing())) {
+                throw stale(attempt, target, e.status());
+            }
+            throw e;
+        }
+    }
+
+    /** Until the cache shows what the API server has, the same plan would fail in the same way. */
+    private StaleObservationException stale(ReconcileAttempt attempt, ObjectRef target, String why) {
+        writer.unknown(attempt, target);
+        return new StaleObservationException(why);
+    }
+}

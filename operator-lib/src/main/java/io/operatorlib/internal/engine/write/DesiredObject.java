@@ -1,0 +1,56 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.operatorlib.Meta;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** An object that a plan creates or applies, as it is sent to the API server. */
+record DesiredObject(ObjectRef target, JsonObject json) {
+    /**
+     * Completes an object of a plan.
+     *
+     * @param kind with the scope at which it is served
+     * @param resource the resource whose plan it is
+     */
+    static DesiredObject of(KindRef kind, JsonObject json, Meta resource) {
+        json.addProperty("apiVersion", kind.apiVersion());
+        json.addProperty("kind", kind.kind());
+        JsonObject meta = Json.object(json, "metadata");
+        if (!kind.namespaced()) {
+            meta.remove("namespace");
+        } else if (Json.text(meta, "namespace").isEmpty()) {
+            meta.addProperty("namespace", resource.namespace());
+        }
+        if (kind.group().isEmpty() && kind.kind().equals("Secret")) {
+            moveStringData(json);
+        }
+        var target = new ObjectRef(kind, Json.key(json));
+        Owners.checkScope(target, json, resource);
+        return new DesiredObject(target, json);
+    }
+
+    /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
+    private static void moveStringData(JsonObject secret) {
+        if (secret.remove("stringData") instanceof JsonObject texts && !texts.isEmpty()) {
+            JsonObject data = Json.object(secret, "data");
+            for (String key : texts.keySet()) {
+                byte[] bytes = Json.text(texts, key).getBytes(StandardCharsets.UTF_8);
+                data.addProperty(key, Base64.getEncoder().encodeToString(bytes));
+            }
+            secret.add("data", data);
+        }
+    }
+
+    /** The object with a field of its metadata that the server takes as a precondition. */
+    JsonObject requiring(String field, String value) {
+        var guarded = new JsonObject();
+        guarded.asMap().putAll(json.asMap());
+        guarded.add("metadata", Json.with(Json.object(json, "metadata"), field, new JsonPrimitive(value)));
+        return guarded;
+    }
+}

@@ -81,8 +81,9 @@ spec:
                   keep:
                     type: integer
                     format: int32
-                    description: "Number of snapshots to keep. The newest verified one is always kept. Default: all."
                     minimum: 1
+                    maximum: 2147483647
+                    description: "Number of snapshots to keep. The newest verified one is always kept. Default: all."
                   cron:
                     type: string
                     description: "When snapshots are taken, as a cron expression with five fields, for example 30 2 * * * for half past two every night."
@@ -285,6 +286,8 @@ spec:
                   maxBackups:
                     type: integer
                     format: int32
+                    minimum: -2147483648
+                    maximum: 2147483647
                     description: "Number of snapshots to keep; 0 for all. In v1: spec.schedule.keep."
                 description: "When snapshots are taken. In v1: spec.schedule and spec.timeoutSeconds."
               s3:

@@ -36,9 +36,9 @@ spec:
               size:
                 type: integer
                 format: int32
-                description: "Number of voting members, 1 to 7. Choose an odd number: an even one tolerates no more failures than the odd one below it. 0 hibernates the cluster: all pods are deleted and the volumes are kept, so it needs storage.persistent. Can be changed at any time."
                 minimum: 0
                 maximum: 7
+                description: "Number of voting members, 1 to 7. Choose an odd number: an even one tolerates no more failures than the odd one below it. 0 hibernates the cluster: all pods are deleted and the volumes are kept, so it needs storage.persistent. Can be changed at any time."
               version:
                 type: string
                 description: "Version of etcd, with all three numbers, for example 3.6.16. The oldest are 3.4.22 and 3.5.6. A running cluster is upgraded by one minor version at a time."
@@ -114,19 +114,29 @@ spec:
                   limits:
                     type: object
                     additionalProperties:
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      x-kubernetes-int-or-string: true
-                      pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                      pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                      x-kubernetes-preserve-unknown-fields: true
+                      not:
+                        enum:
+                        - true
+                        - false
+                      minProperties: 1
+                      maxProperties: 0
+                      minItems: 1
+                      maxItems: 0
                   requests:
                     type: object
                     additionalProperties:
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      x-kubernetes-int-or-string: true
-                      pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                      pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                      x-kubernetes-preserve-unknown-fields: true
+                      not:
+                        enum:
+                        - true
+                        - false
+                      minProperties: 1
+                      maxProperties: 0
+                      minItems: 1
+                      maxItems: 0
                 description: "CPU and memory of each member's container, as in a pod."
               scheduling:
                 type: object
@@ -192,6 +202,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - preference
                               - weight
@@ -313,6 +325,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - podAffinityTerm
                               - weight
@@ -459,6 +473,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - podAffinityTerm
                               - weight
@@ -582,9 +598,13 @@ spec:
                         maxSkew:
                           type: integer
                           format: int32
+                          minimum: -2147483648
+                          maximum: 2147483647
                         minDomains:
                           type: integer
                           format: int32
+                          minimum: -2147483648
+                          maximum: 2147483647
                         nodeAffinityPolicy:
                           type: string
                         nodeTaintsPolicy:
@@ -605,9 +625,9 @@ spec:
                   nodeGoneAfterSeconds:
                     type: integer
                     format: int32
-                    description: "Seconds after which an unreachable node counts as lost, with the data on it; a member that kept its data there is replaced. A node that reboots should be back earlier. Default: 300."
                     minimum: 10
                     maximum: 86400
+                    description: "Seconds after which an unreachable node counts as lost, with the data on it; a member that kept its data there is replaced. A node that reboots should be back earlier. Default: 300."
                 x-kubernetes-validations:
                 - rule: "!(has(self.affinity) && has(self.antiAffinity))"
                   message: "affinity replaces antiAffinity: set only one of them"
@@ -616,25 +636,35 @@ spec:
                 type: object
                 properties:
                   quotaBackendBytes:
-                    anyOf:
-                    - type: integer
-                    - type: string
-                    x-kubernetes-int-or-string: true
-                    pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                    pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
                     description: "Maximum size of the database: a number of bytes, or a quantity such as 4Gi; at least 16Mi. When it is reached, etcd raises the alarm NOSPACE and refuses writes. etcd advises at most 8 GiB. Default: 2147483648 (2 GiB)."
+                    x-kubernetes-preserve-unknown-fields: true
+                    not:
+                      enum:
+                      - true
+                      - false
+                    minProperties: 1
+                    maxProperties: 0
+                    minItems: 1
+                    maxItems: 0
                   maxRequestBytes:
-                    anyOf:
-                    - type: integer
-                    - type: string
-                    x-kubernetes-int-or-string: true
-                    pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                    pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
                     description: "Maximum size of a client's request: a number of bytes, or a quantity such as 2Mi; 1Ki to 16Mi. Default: 1572864 (1.5 MiB)."
+                    x-kubernetes-preserve-unknown-fields: true
+                    not:
+                      enum:
+                      - true
+                      - false
+                    minProperties: 1
+                    maxProperties: 0
+                    minItems: 1
+                    maxItems: 0
                   maxTxnOps:
                     type: integer
                     format: int32
-                    description: "Maximum number of operations in one transaction. Default: 128."
                     minimum: 1
                     maximum: 65536
+                    description: "Maximum number of operations in one transaction. Default: 128."
                   snapshotCount:
                     type: integer
                     format: int64
@@ -643,15 +673,15 @@ spec:
                   heartbeatIntervalMillis:
                     type: integer
                     format: int32
-                    description: "Time between two heartbeats of the leader, in milliseconds. It should be about the round-trip time between members. Default: 100."
                     minimum: 10
                     maximum: 10000
+                    description: "Time between two heartbeats of the leader, in milliseconds. It should be about the round-trip time between members. Default: 100."
                   electionTimeoutMillis:
                     type: integer
                     format: int32
-                    description: "Time without a heartbeat after which a member starts an election, in milliseconds. It must be at least five heartbeat intervals, and should be ten round-trip times between members. Default: 1000."
                     minimum: 50
                     maximum: 50000
+                    description: "Time without a heartbeat after which a member starts an election, in milliseconds. It must be at least five heartbeat intervals, and should be ten round-trip times between members. Default: 1000."
                   autoCompactionMode:
                     type: string
                     enum:
@@ -1075,6 +1105,8 @@ spec:
               size:
                 type: integer
                 format: int32
+                minimum: -2147483648
+                maximum: 2147483647
                 description: "Number of members. In v1: spec.size. 0 means that no size is set."
               repository:
                 type: string
@@ -1147,6 +1179,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - preference
                               - weight
@@ -1268,6 +1302,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - podAffinityTerm
                               - weight
@@ -1414,6 +1450,8 @@ spec:
                                 weight:
                                   type: integer
                                   format: int32
+                                  minimum: -2147483648
+                                  maximum: 2147483647
                               required:
                               - podAffinityTerm
                               - weight
@@ -1505,19 +1543,29 @@ spec:
                       limits:
                         type: object
                         additionalProperties:
-                          anyOf:
-                          - type: integer
-                          - type: string
-                          x-kubernetes-int-or-string: true
-                          pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                          pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                          x-kubernetes-preserve-unknown-fields: true
+                          not:
+                            enum:
+                            - true
+                            - false
+                          minProperties: 1
+                          maxProperties: 0
+                          minItems: 1
+                          maxItems: 0
                       requests:
                         type: object
                         additionalProperties:
-                          anyOf:
-                          - type: integer
-                          - type: string
-                          x-kubernetes-int-or-string: true
-                          pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                          pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                          x-kubernetes-preserve-unknown-fields: true
+                          not:
+                            enum:
+                            - true
+                            - false
+                          minProperties: 1
+                          maxProperties: 0
+                          minItems: 1
+                          maxItems: 0
                     description: "CPU and memory. In v1: spec.resources."
                   tolerations:
                     type: array
@@ -1589,11 +1637,16 @@ spec:
                                 containerName:
                                   type: string
                                 divisor:
-                                  anyOf:
-                                  - type: integer
-                                  - type: string
-                                  x-kubernetes-int-or-string: true
-                                  pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                                  pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  minProperties: 1
+                                  maxProperties: 0
+                                  minItems: 1
+                                  maxItems: 0
                                 resource:
                                   type: string
                               required:
@@ -1654,19 +1707,29 @@ spec:
                           limits:
                             type: object
                             additionalProperties:
-                              anyOf:
-                              - type: integer
-                              - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                              pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                              x-kubernetes-preserve-unknown-fields: true
+                              not:
+                                enum:
+                                - true
+                                - false
+                              minProperties: 1
+                              maxProperties: 0
+                              minItems: 1
+                              maxItems: 0
                           requests:
                             type: object
                             additionalProperties:
-                              anyOf:
-                              - type: integer
-                              - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
+                              pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
+                              x-kubernetes-preserve-unknown-fields: true
+                              not:
+                                enum:
+                                - true
+                                - false
+                              minProperties: 1
+                              maxProperties: 0
+                              minItems: 1
+                              maxItems: 0
                       selector:
                         type: object
                         properties:
@@ -1798,6 +1861,8 @@ spec:
                       volumeSizeInMB:
                         type: integer
                         format: int32
+                        minimum: -2147483648
+                        maximum: 2147483647
                         description: "Size in MiB. In v1: spec.storage.persistent.size."
                       storageClass:
                         type: string

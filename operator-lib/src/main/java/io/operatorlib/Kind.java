@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.internal.json.JacksonCheck;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import java.lang.reflect.Type;
@@ -21,8 +22,14 @@ public record Kind<S, T>(
         String group, String version, String kind, String plural, boolean namespaced, Type spec, Type status)
         implements ObjectKind<CustomObject<S, T>> {
 
-    /** A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another. */
+    /**
+     * A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another.
+     *
+     * @throws IllegalArgumentException if a type has one of Jackson's annotations that the library cannot honour
+     */
     public static <S, T> Kind<S, T> of(String group, String version, String kind, Class<S> spec, Class<T> status) {
+        JacksonCheck.check(spec);
+        JacksonCheck.check(status);
         return new Kind<>(group, version, kind, KindRef.pluralOf(kind), true, spec, status);
     }
 

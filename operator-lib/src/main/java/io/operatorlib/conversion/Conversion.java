@@ -2,7 +2,6 @@ package io.operatorlib.conversion;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
@@ -22,6 +21,9 @@ import java.util.function.UnaryOperator;
  * <p>Fields that one version cannot express are kept in an annotation, and merged with later changes. List entries are
  * matched by their keys. A field that an old client deleted stays deleted, and one that it did not see is kept.
  *
+ * <p>The API server also has incomplete objects converted. A typed function gets them with placeholders in the absent
+ * fields, and is called several times, so it must be pure.
+ *
  * @param <S> the type of the hub's spec
  * @param <T> the type of the hub's status
  */
@@ -30,30 +32,27 @@ public final class Conversion<S, T> {
     private final SchemaNode schema;
     private final List<Spoke> spokes;
     private final String annotation;
-    private final Codec codec;
     private final Converter converter;
 
-    private Conversion(Kind<S, T> hub, SchemaNode schema, List<Spoke> spokes, String annotation, Codec codec) {
+    private Conversion(Kind<S, T> hub, SchemaNode schema, List<Spoke> spokes, String annotation) {
         this.hub = hub;
         this.schema = schema;
         this.spokes = List.copyOf(spokes);
         this.annotation = annotation;
-        this.codec = codec;
         this.converter = new Converter(hub, schema, this.spokes, annotation);
     }
 
     /** A kind at the version that all others are converted to and from. */
     public static <S, T> Conversion<S, T> hub(Kind<S, T> kind) {
-        return new Conversion<>(
-                kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data", new Codec());
+        return new Conversion<>(kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data");
     }
 
     /** Adds a version with the same status type as the hub. */
     public <A> Conversion<S, T> spoke(Kind<A, T> kind, Function<A, S> toHub, Function<S, A> fromHub) {
         return with(
                 kind,
-                Spoke.member("spec", codec, kind.spec(), toHub),
-                Spoke.member("spec", codec, hub.spec(), fromHub));
+                Spoke.member("spec", kind.spec(), hub.spec(), toHub),
+                Spoke.member("spec", hub.spec(), kind.spec(), fromHub));
     }
 
     /** Adds a version with a status type of its own. */
@@ -63,10 +62,10 @@ public final class Conversion<S, T> {
             Function<S, A> fromHub,
             Function<B, T> statusToHub,
             Function<T, B> statusFromHub) {
-        var specUp = Spoke.member("spec", codec, kind.spec(), toHub);
-        var specDown = Spoke.member("spec", codec, hub.spec(), fromHub);
-        var statusUp = Spoke.member("status", codec, kind.status(), statusToHub);
-        var statusDown = Spoke.member("status", codec, hub.status(), statusFromHub);
+        var specUp = Spoke.member("spec", kind.spec(), hub.spec(), toHub);
+        var specDown = Spoke.member("spec", hub.spec(), kind.spec(), fromHub);
+        var statusUp = Spoke.member("status", kind.status(), hub.status(), statusToHub);
+        var statusDown = Spoke.member("status", hub.status(), kind.status(), statusFromHub);
         return with(kind, body -> statusUp.apply(specUp.apply(body)), body -> statusDown.apply(specDown.apply(body)));
     }
 
@@ -97,12 +96,12 @@ public final class Conversion<S, T> {
         }
         var all = new ArrayList<>(spokes);
         all.add(new Spoke(kind, SchemaNode.ofSpoke(hub, kind), toHub, fromHub));
-        return new Conversion<>(hub, schema, all, annotation, codec);
+        return new Conversion<>(hub, schema, all, annotation);
     }
 
     /** Sets the annotation for fields that a version cannot express. The default is {@code <group>/conversion-data}. */
     public Conversion<S, T> keepUnconvertible(String otherAnnotation) {
-        return new Conversion<>(hub, schema, spokes, otherAnnotation, codec);
+        return new Conversion<>(hub, schema, spokes, otherAnnotation);
     }
 
     /** The kind at the version that all others are converted to and from. */

@@ -3,7 +3,6 @@ package io.operatorlib.conversion;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import java.lang.reflect.Type;
@@ -27,14 +26,14 @@ record Spoke(Kind<?, ?> kind, SchemaNode schema, UnaryOperator<JsonObject> toHub
     }
 
     /** Adapts a function on one typed member. Other members, and objects without that member, pass unchanged. */
-    @SuppressWarnings("unchecked") // the functions were declared with the types of the kind
-    static <A, B> UnaryOperator<JsonObject> member(String name, Codec codec, Type type, Function<A, B> function) {
+    static <A, B> UnaryOperator<JsonObject> member(String name, Type from, Type to, Function<A, B> function) {
+        var typed = new TypedFunction(name, from, to, function);
         return body -> {
             JsonElement value = Json.at(body, name);
             if (value == null) {
                 return body;
             }
-            return guarded(() -> with(body, name, codec.encode(function.apply((A) codec.decode(type, value, name)))));
+            return guarded(() -> with(body, name, typed.apply(value)));
         };
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.annotations.SerializedName;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.custom.Quantity;
@@ -14,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Toleration;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.SchemaObjections;
 import io.operatorlib.internal.schema.TypeSchemas;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,8 +100,8 @@ class CrdTest {
                 "version | {'type':'string','minLength':1,'maxLength':20,'pattern':'^3\\\\..*'}",
                 "url | {'type':'string','format':'uri'}",
                 "mode | {'type':'string','enum':['Fast','SLOW'],'default':'Fast'}",
-                "port | {'anyOf':[{'type':'integer'},{'type':'string'}],'x-kubernetes-int-or-string':true}",
-                "since | {'type':'string','format':'date-time'}",
+                "port | {'anyOf':[{'type':'integer'},{'type':'string'}],'x-kubernetes-int-or-string':true,"
+                        + "'minimum':-2147483648,'maximum':2147483647}",
                 "large | {'type':'integer','format':'int64'}",
                 "ratio | {'type':'number','format':'double'}",
                 "blob | {'type':'string','format':'byte'}",
@@ -117,7 +119,10 @@ class CrdTest {
         assertThat(Json.text(spec("timeout"), "default")).isEqualTo("30s");
         assertThat("1.5Gi").matches(Json.text(spec("memory"), "pattern"));
         assertThat("many").doesNotMatch(Json.text(spec("memory"), "pattern"));
-        assertThat(Json.flag(spec("memory"), "x-kubernetes-int-or-string")).isTrue();
+        assertThat(SchemaObjections.to(new JsonPrimitive(0.5), spec("memory"))).isEmpty();
+        assertThat(Json.text(spec("since"), "format")).isEqualTo("date-time");
+        assertThat(SchemaObjections.to(new JsonPrimitive("2024-01-01T00:00:00+25:00"), spec("since")))
+                .hasSize(1);
     }
 
     @Test
@@ -357,7 +362,7 @@ class CrdTest {
                         + "'exclusiveMaximum':true,'multipleOf':3}",
                 "words | {'type':'array','items':{'type':'string','maxLength':5,'pattern':'^a'}}",
                 "numbers | {'type':'object','additionalProperties':{'type':'array','items':{'type':'integer',"
-                        + "'format':'int32','minimum':1}}}",
+                        + "'format':'int32','minimum':1,'maximum':2147483647}}}",
                 "order | {'type':'array','items':{'type':'string'},'x-kubernetes-list-type':'atomic'}",
                 "template | {'x-kubernetes-preserve-unknown-fields':true,'type':'object',"
                         + "'x-kubernetes-embedded-resource':true}",

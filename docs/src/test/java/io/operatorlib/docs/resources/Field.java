@@ -2,6 +2,8 @@ package io.operatorlib.docs.resources;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.schema.QuantitySchemas;
+import io.operatorlib.internal.schema.TypeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +75,7 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
 
     /** Tells whether it may have any value. */
     boolean open() {
-        return schema.has("x-kubernetes-preserve-unknown-fields");
+        return schema.has("x-kubernetes-preserve-unknown-fields") && !QuantitySchemas.isQuantity(schema);
     }
 
     String row() {
@@ -103,6 +105,9 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
                     .map(value -> "`" + shown(value) + "`")
                     .collect(Collectors.joining(", "));
         }
+        if (QuantitySchemas.isQuantity(schema)) {
+            return "quantity";
+        }
         if (open()) {
             return "any";
         }
@@ -130,7 +135,9 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
     }
 
     private Optional<String> number(String name) {
-        return Optional.ofNullable(schema.get(name)).map(value -> String.format(Locale.ROOT, "%,d", value.getAsLong()));
+        return Optional.ofNullable(schema.get(name))
+                .filter(any -> !TypeLimits.ofInt(schema, name))
+                .map(value -> String.format(Locale.ROOT, "%,d", value.getAsLong()));
     }
 
     private static String shown(JsonElement value) {

@@ -9,16 +9,21 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The adapters of single types that the codec uses. */
@@ -78,7 +83,7 @@ final class Adapters {
         return time.withOffsetSameInstant(ZoneOffset.UTC).format(MICROS);
     }
 
-    /** Enums by name or {@code @SerializedName}. Any other string is refused, not read as null. */
+    /** Enums by their {@link #words}. Any other string is refused, not read as null. */
     static TypeAdapterFactory enums() {
         return new TypeAdapterFactory() {
             @Override
@@ -86,35 +91,62 @@ final class Adapters {
                 if (!type.getRawType().isEnum()) {
                     return null;
                 }
-                return new EnumAdapter<T>(words(type.getRawType())).nullSafe();
+                return new EnumAdapter<T>(type.getRawType()).nullSafe();
             }
         };
     }
 
-    /** The constants of an enum by their JSON strings, in the order of their declaration. */
-    @SuppressWarnings("unchecked") // the constants of an enum are of its type
-    static <T> Map<String, T> words(Class<? super T> type) {
-        var words = new LinkedHashMap<String, T>();
-        for (Object constant : type.getEnumConstants()) {
-            words.put(word((Enum<?>) constant), (T) constant);
-        }
-        return words;
-    }
-
-    static String word(Enum<?> constant) {
+    /** The strings that are read as a constant. The first one is written. */
+    static List<String> words(Enum<?> constant) {
+        Field field;
         try {
-            var named = constant.getDeclaringClass().getField(constant.name()).getAnnotation(SerializedName.class);
-            return named == null ? constant.name() : named.value();
+            field = constant.getDeclaringClass().getField(constant.name());
         } catch (NoSuchFieldException e) {
             throw new IllegalStateException(e);
         }
+        var named = field.getAnnotation(SerializedName.class);
+        var jackson = JacksonAnnotations.on(field);
+        // earlier releases of this library ignored Jackson's annotations, and stored the constant's own name
+        String own = named == null ? constant.name() : named.value();
+        String word = named != null
+                ? own
+                : JacksonAnnotations.jsonValue(constant)
+                        .map(String::valueOf)
+                        .or(() -> jackson.text("JsonProperty"))
+                        .orElse(own);
+        return Stream.concat(Stream.of(word, own), jackson.texts("JsonAlias").stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The constants of an enum by all strings that are read, the written ones first. */
+    static Map<String, Object> constants(Class<?> type) {
+        var constants = new LinkedHashMap<String, Object>();
+        for (Object constant : type.getEnumConstants()) {
+            constants.put(words((Enum<?>) constant).get(0), constant);
+        }
+        for (Object constant : type.getEnumConstants()) {
+            words((Enum<?>) constant).forEach(word -> constants.putIfAbsent(word, constant));
+        }
+        return constants;
+    }
+
+    /** A UUID with or without its hyphens, as the format {@code uuid} allows. */
+    static UUID uuid(String text) {
+        return UUID.fromString(
+                text.replaceFirst("^(\\w{8})-?(\\w{4})-?(\\w{4})-?(\\w{4})-?(\\w{12})$", "$1-$2-$3-$4-$5"));
     }
 
     private static final class EnumAdapter<T> extends TypeAdapter<T> {
-        private final Map<String, T> words;
+        private final Map<String, T> words = new HashMap<>();
+        private final Map<T, String> written = new LinkedHashMap<>();
 
-        EnumAdapter(Map<String, T> words) {
-            this.words = words;
+        @SuppressWarnings("unchecked") // the constants of an enum are of its type
+        EnumAdapter(Class<? super T> type) {
+            constants(type).forEach((word, constant) -> {
+                words.put(word, (T) constant);
+                written.putIfAbsent((T) constant, word);
+            });
         }
 
         @Override
@@ -123,14 +155,14 @@ final class Adapters {
             String word = in.peek() == JsonToken.STRING ? in.nextString() : "";
             T constant = words.get(word);
             if (constant == null) {
-                throw new CodecException(path, "must be one of " + words.keySet() + ", is \"" + word + "\"");
+                throw new CodecException(path, "must be one of " + written.values() + ", is \"" + word + "\"");
             }
             return constant;
         }
 
         @Override
         public void write(JsonWriter out, T value) throws IOException {
-            out.value(word((Enum<?>) value));
+            out.value(written.get(value));
         }
     }
 }

@@ -11,17 +11,20 @@ import com.google.gson.ToNumberPolicy;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
+import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ManagedFieldsEntry;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +67,9 @@ public final class Codec {
                                 time -> Adapters.micros(time.atOffset(ZoneOffset.UTC))))
                 .registerTypeAdapter(LocalDate.class, Adapters.text(LocalDate::parse, LocalDate::toString))
                 .registerTypeAdapter(Duration.class, Adapters.text(Durations::parse, Durations::format))
+                .registerTypeAdapter(Quantity.class, Adapters.text(Quantities::parse, Quantities::format))
+                .registerTypeAdapter(UUID.class, Adapters.text(Adapters::uuid, UUID::toString))
+                .registerTypeAdapter(URI.class, Adapters.text(URI::create, URI::toASCIIString))
                 .registerTypeAdapterFactory(new ModelAdapters())
                 .registerTypeAdapterFactory(new ContainerAdapters())
                 .registerTypeAdapterFactory(Adapters.enums())
@@ -268,6 +275,13 @@ public final class Codec {
 
     /** The JSON strings of an enum's constants. */
     public static List<String> words(Class<?> enumType) {
-        return List.copyOf(Adapters.words(enumType).keySet());
+        return Arrays.stream(enumType.getEnumConstants())
+                .map(constant -> Adapters.words((Enum<?>) constant).get(0))
+                .toList();
+    }
+
+    /** The same, followed by the other strings that are read as one of the constants. */
+    public static List<String> allWords(Class<?> enumType) {
+        return List.copyOf(Adapters.constants(enumType).keySet());
     }
 }

@@ -16,7 +16,8 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Reads the Kubernetes format, {@code 0}, or ISO 8601.
+     * Reads the Kubernetes format, {@code 0}, or ISO 8601. As in Go, the longest duration is about 292 years; a
+     * longer one is read as that.
      *
      * @throws IllegalArgumentException if the text is no duration
      */
@@ -36,7 +37,7 @@ public final class Durations {
         while (parts.find()) {
             nanos = nanos.add(new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(unit(parts.group(2)))));
         }
-        return Duration.ofNanos(nanos.longValue());
+        return Duration.ofNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
     }
 
     /** Writes the Kubernetes format, with the largest units first. */

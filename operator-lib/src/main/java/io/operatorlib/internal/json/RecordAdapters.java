@@ -1,14 +1,20 @@
 package io.operatorlib.internal.json;
 
+import com.google.common.base.Defaults;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonIOException;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
+import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.RecordShape.Component;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -17,7 +23,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +51,20 @@ final class RecordAdapters implements TypeAdapterFactory {
         }
         var shape = RecordShape.of(type.getType());
         var members = shape.components().stream()
-                .map(component ->
-                        new Member(component, (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(component.type()))))
+                .map(component -> new Member(component, (TypeAdapter<Object>) adapter(gson, component)))
                 .toList();
         return (TypeAdapter<T>) new RecordAdapter(shape, members);
+    }
+
+    private static TypeAdapter<?> adapter(Gson gson, Component component) {
+        try {
+            return gson.getAdapter(TypeToken.get(component.type()));
+        } catch (JsonIOException | IllegalArgumentException noJsonForm) {
+            if (!component.ignored()) {
+                throw noJsonForm;
+            }
+            return Adapters.passedOver();
+        }
     }
 
     private record Member(Component component, TypeAdapter<Object> adapter) {
@@ -60,7 +79,12 @@ final class RecordAdapters implements TypeAdapterFactory {
                 case EMPTY ->
                     fixed(adapter.fromJsonTree(
                             Map.class.isAssignableFrom(component.raw()) ? new JsonObject() : new JsonArray()));
-                case REFUSED -> throw new CodecException(in.getPreviousPath() + "." + component.name(), "is required");
+                case REFUSED -> {
+                    if (!component.ignored()) {
+                        throw new CodecException(in.getPreviousPath() + "." + component.name(), "is required");
+                    }
+                    yield Defaults.defaultValue(component.raw());
+                }
             };
         }
 
@@ -73,6 +97,23 @@ final class RecordAdapters implements TypeAdapterFactory {
             } catch (RuntimeException e) {
                 throw new CodecException(in.getPath(), String.valueOf(e.getMessage()), e);
             }
+        }
+
+        /** Tells whether the API server may have set a value. Then a value under another name counts instead. */
+        boolean isDefault(Object value) {
+            Default declared = component.annotations().getAnnotation(Default.class);
+            if (declared == null) {
+                return false;
+            }
+            String text = declared.value();
+            return Stream.<Supplier<JsonElement>>of(() -> new JsonPrimitive(text), () -> JsonParser.parseString(text))
+                    .anyMatch(form -> {
+                        try {
+                            return Objects.deepEquals(value, adapter.fromJsonTree(form.get()));
+                        } catch (RuntimeException notOfThisForm) {
+                            return false;
+                        }
+                    });
         }
 
         // the decoded value is shared by several readers, so it must be immutable
@@ -92,6 +133,7 @@ final class RecordAdapters implements TypeAdapterFactory {
         private final Constructor<?> constructor;
         private final boolean hasDefaults;
         private final List<Member> members;
+        /** The index of a name's component; for its other names, that plus the number of components. */
         private final Map<String, Integer> places = new HashMap<>();
 
         RecordAdapter(RecordShape shape, List<Member> members) {
@@ -102,6 +144,9 @@ final class RecordAdapters implements TypeAdapterFactory {
             for (int i = 0; i < types.length; i++) {
                 parameters[i] = types[i].getType();
                 places.put(members.get(i).component().name(), i);
+                for (String name : members.get(i).component().otherNames()) {
+                    places.put(name, types.length + i);
+                }
             }
             try {
                 constructor = hasDefaults
@@ -123,16 +168,26 @@ final class RecordAdapters implements TypeAdapterFactory {
                 throw new CodecException(in.getPath(), "must be an object, is a " + in.peek());
             }
             var values = new @Nullable Object[members.size()];
+            var others = new @Nullable Object[places.size() > values.length ? values.length : 0];
             in.beginObject();
             while (in.hasNext()) {
                 Integer place = places.get(in.nextName());
                 if (place == null) {
                     in.skipValue();
-                } else {
+                } else if (place < values.length) {
                     values[place] = members.get(place).read(in);
+                } else {
+                    others[place - values.length] =
+                            members.get(place - values.length).read(in);
                 }
             }
             in.endObject();
+            for (int i = 0; i < others.length; i++) {
+                Object value = values[i];
+                if (others[i] != null && (value == null || members.get(i).isDefault(value))) {
+                    values[i] = others[i];
+                }
+            }
             for (int i = 0; i < values.length; i++) {
                 if (values[i] == null) {
                     values[i] = members.get(i).absent(in);
@@ -162,7 +217,9 @@ final class RecordAdapters implements TypeAdapterFactory {
             for (Member member : members) {
                 out.name(member.component().name());
                 Object inner = read(member, value);
-                if (inner == null || (!forPatches && member.component().omits(inner))) {
+                if (inner == null
+                        || member.component().ignored()
+                        || (!forPatches && member.component().omits(inner))) {
                     out.nullValue();
                 } else {
                     member.adapter().write(out, inner);

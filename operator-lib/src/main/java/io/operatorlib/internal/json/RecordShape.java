@@ -1,5 +1,6 @@
 package io.operatorlib.internal.json;
 
+import com.google.common.collect.Iterables;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
@@ -10,6 +11,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,11 +46,25 @@ public record RecordShape(Class<?> type, List<Component> components) {
     /**
      * One component.
      *
-     * @param name the name of the member: that of the component, or of its {@code @SerializedName}
+     * @param name the name of the member: that of the component, of its {@code @SerializedName} or of its
+     *     {@code @JsonProperty}
+     * @param otherNames names that are read, too: those of {@code @JsonAlias}, and the component's own if {@code
+     *     @JsonProperty} renames it, because earlier releases of this library stored it under that name
+     * @param ignored whether Jackson's annotations exclude it: it is never written and never required
+     * @param inclusion the constant of {@code @JsonInclude} that applies to it; empty if there is none
+     * @param description that of {@code @JsonPropertyDescription}; empty if there is none
      * @param type the type of the component, with type variables resolved
      * @param accessor the accessor, which has the annotations of the component
      */
-    public record Component(String name, Type type, Method accessor, Absence absence) {
+    public record Component(
+            String name,
+            Type type,
+            Method accessor,
+            Absence absence,
+            List<String> otherNames,
+            boolean ignored,
+            String inclusion,
+            String description) {
         /** What the member can be annotated on. */
         public AnnotatedElement annotations() {
             return accessor;
@@ -56,9 +72,12 @@ public record RecordShape(Class<?> type, List<Component> components) {
 
         /** Tells whether an absent member means the same as this value. */
         boolean omits(Object value) {
+            if (!(Adapters.emptyCollection(value) || value.equals("")) || accessor.isAnnotationPresent(Default.class)) {
+                return false;
+            }
             return absence == Absence.EMPTY
-                    && Adapters.emptyCollection(value)
-                    && !accessor.isAnnotationPresent(Default.class);
+                    ? !inclusion.equals("ALWAYS")
+                    : absence == Absence.NULL && (inclusion.equals("NON_EMPTY") || inclusion.equals("NON_DEFAULT"));
         }
 
         public Class<?> raw() {
@@ -77,6 +96,15 @@ public record RecordShape(Class<?> type, List<Component> components) {
         var components = Arrays.stream(token.getRawType().getRecordComponents())
                 .map(component -> component(token, component, kotlin))
                 .toList();
+        var names = new HashSet<String>();
+        for (Component component : components) {
+            for (String name : Iterables.concat(List.of(component.name()), component.otherNames())) {
+                if (!names.add(name)) {
+                    throw new IllegalArgumentException("two components of record " + token + " are read from \"" + name
+                            + "\": give each its name with Gson's @SerializedName");
+                }
+            }
+        }
         return new RecordShape(token.getRawType(), components);
     }
 
@@ -91,8 +119,25 @@ public record RecordShape(Class<?> type, List<Component> components) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
         var named = accessor.getAnnotation(SerializedName.class);
-        String name = named == null ? component.getName() : named.value();
-        return new Component(name, type, accessor, kotlin.getOrDefault(component.getName(), absence(component, raw)));
+        var jackson = JacksonAnnotations.on(component);
+        var ofRecord = JacksonAnnotations.on(component.getDeclaringRecord());
+        String own = named == null ? component.getName() : named.value();
+        String name = named == null ? jackson.text("JsonProperty").orElse(own) : own;
+        return new Component(
+                name,
+                type,
+                accessor,
+                kotlin.getOrDefault(component.getName(), absence(component, raw)),
+                Stream.concat(Stream.of(own), jackson.texts("JsonAlias").stream())
+                        .filter(other -> !other.equals(name))
+                        .distinct()
+                        .toList(),
+                jackson.flag("JsonIgnore")
+                        || ofRecord.texts("JsonIgnoreProperties").contains(name),
+                jackson.text("JsonInclude")
+                        .or(() -> ofRecord.text("JsonInclude"))
+                        .orElse(""),
+                jackson.text("JsonPropertyDescription").orElse(""));
     }
 
     private static Absence absence(RecordComponent component, Class<?> raw) {

@@ -16,7 +16,16 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
 
     /** The schema, with a description and rules over the whole object. */
     public JsonObject tree(String description, List<SchemaRule> rules) {
-        var schemas = new TypeSchemas();
+        return tree(description, rules, true);
+    }
+
+    /** The schema of the objects that the codec writes: see {@link TypeSchemas#ofWrittenValues}. */
+    public JsonObject treeOfWrittenValues() {
+        return tree("", List.of(), false);
+    }
+
+    private JsonObject tree(String description, List<SchemaRule> rules, boolean forServer) {
+        var schemas = forServer ? new TypeSchemas() : TypeSchemas.ofWrittenValues();
         var properties = new JsonObject();
         properties.add("apiVersion", text());
         properties.add("kind", text());
@@ -33,6 +42,9 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
             tree.add("required", Json.array(List.of("spec")));
         }
         SchemaRule.add(tree, rules);
+        if (forServer) {
+            QuantitySchemas.allowDecimals(tree);
+        }
         return tree;
     }
 

@@ -12,14 +12,14 @@ final class ListTypes {
     private ListTypes() {}
 
     /**
-     * Makes the elements of sets atomic, in a schema and everything inside it.
+     * Turns sets of anything but scalars into atomic lists, in a schema and everything inside it.
      *
      * @throws IllegalArgumentException if a list has keys by which its elements cannot be told apart
      */
     static void complete(JsonObject schema, String path) {
         if (Json.at(schema, "items") instanceof JsonObject items) {
             switch (Json.text(schema, LIST)) {
-                case "set" -> atomic(items);
+                case "set" -> set(schema, items);
                 case "map" -> keys(Json.list(schema, "x-kubernetes-list-map-keys"), items, path);
                 default -> {}
             }
@@ -33,9 +33,14 @@ final class ListTypes {
         }
     }
 
-    // the elements of a set are compared by their whole content
-    private static void atomic(JsonObject items) {
-        switch (Json.text(items, "type")) {
+    // The API server accepts a CRD with a set of objects or lists, but then fails each server-side apply of one.
+    private static void set(JsonObject list, JsonObject items) {
+        String type = Json.text(items, "type");
+        if (type.equals("object") || type.equals("array") || Json.flag(items, SchemaDiff.PRESERVING)) {
+            list.addProperty(LIST, "atomic");
+        }
+        // as in the CRDs of earlier releases, in which the list was a set
+        switch (type) {
             case "object" -> items.addProperty("x-kubernetes-map-type", "atomic");
             case "array" -> items.addProperty(LIST, "atomic");
             default -> {}
@@ -52,8 +57,9 @@ final class ListTypes {
                         + ", which is not a scalar field of the elements: it has " + names(items));
             }
             if (!required.contains(key) && !property.has("default")) {
-                throw new IllegalArgumentException("@ListMapKeys on " + path + " names " + key
-                        + ", which may be absent: make it required, or give it a @Default");
+                throw new IllegalArgumentException(
+                        "@ListMapKeys on " + path + " names " + key
+                                + ", which may be absent: make it required, or give it a @Default. A key has one name: rename it with Gson's @SerializedName, not with @JsonProperty");
             }
         }
     }

@@ -48,9 +48,13 @@ final class SchemaDiff {
     }
 
     /** Adds the changes between the two schemas at a path. */
-    void compare(JsonObject old, JsonObject now, String path) {
-        if (Json.equal(old, now)) {
+    void compare(JsonObject old, JsonObject desired, String path) {
+        if (Json.equal(old, desired)) {
             return;
+        }
+        JsonObject now = TypeLimits.withoutNew(old, desired);
+        if (!now.equals(desired)) {
+            add(Impact.RISKY, path, "values are refused that the operator cannot read");
         }
         String type = type(old);
         String next = type(now);

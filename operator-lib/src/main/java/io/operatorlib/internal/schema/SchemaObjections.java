@@ -54,6 +54,12 @@ public final class SchemaObjections {
         if (!values.isEmpty() && values.stream().noneMatch(one -> Json.equal(one, value))) {
             violation(path, "must be one of " + values);
         }
+        Json.objects(schema, "allOf").forEach(part -> check(value, part, path));
+        List<JsonObject> alternatives = Json.objects(schema, "anyOf");
+        if (!alternatives.isEmpty()
+                && alternatives.stream().noneMatch(one -> to(value, one).isEmpty())) {
+            check(value, alternatives.get(0), path);
+        }
         if (value instanceof JsonObject object) {
             members(object, schema, path);
         } else if (value instanceof JsonArray array) {

@@ -4,6 +4,7 @@ import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonElement;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
+import io.operatorlib.internal.json.JacksonAnnotations;
 import io.operatorlib.internal.json.RecordShape;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedType;
@@ -21,9 +22,38 @@ import java.util.stream.Collectors;
  *
  * @param required whether the user must set it
  * @param computedDefault the value that the type itself gives it if the user does not; {@link Default} takes precedence
+ * @param description that of Jackson's annotation, or empty
+ * @param otherNames further names under which it is read
+ * @param ignored whether Jackson's annotations exclude it
  */
 record SchemaProperty(
-        String name, Type type, AnnotatedElement annotations, boolean required, Optional<JsonElement> computedDefault) {
+        String name,
+        Type type,
+        AnnotatedElement annotations,
+        boolean required,
+        Optional<JsonElement> computedDefault,
+        String description,
+        List<String> otherNames,
+        boolean ignored) {
+
+    SchemaProperty(
+            String name,
+            Type type,
+            AnnotatedElement annotations,
+            boolean required,
+            Optional<JsonElement> computedDefault) {
+        this(
+                name,
+                type,
+                annotations,
+                required,
+                computedDefault,
+                JacksonAnnotations.on(annotations)
+                        .text("JsonPropertyDescription")
+                        .orElse(""),
+                List.of(),
+                false);
+    }
 
     /** The type with the annotations of its type arguments. */
     AnnotatedType annotated() {
@@ -39,8 +69,12 @@ record SchemaProperty(
                         component.type(),
                         component.annotations(),
                         component.absence() == RecordShape.Absence.REFUSED
+                                && !component.ignored()
                                 && !component.annotations().isAnnotationPresent(Default.class),
-                        Optional.empty()))
+                        Optional.empty(),
+                        component.description(),
+                        component.otherNames(),
+                        component.ignored()))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.schema;
 
+import com.google.common.collect.Lists;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -13,6 +14,8 @@ import io.operatorlib.crd.PreserveUnknown;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Durations;
+import io.operatorlib.internal.json.JacksonAnnotations;
+import io.operatorlib.internal.json.JacksonCheck;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnionShape;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -54,6 +57,9 @@ import kotlin.Metadata;
  * the types in the cycle.
  */
 public final class TypeSchemas {
+    /** A keyword of this library, which never reaches an API server. */
+    public static final String OTHER_NAMES = "otherNames";
+
     private static final String BYTE = "{'type':'integer','format':'int32','minimum':-128,'maximum':127}";
     private static final String SHORT = "{'type':'integer','format':'int32','minimum':-32768,'maximum':32767}";
 
@@ -93,11 +99,9 @@ public final class TypeSchemas {
                     "{'type':'object','properties':{'name':{'type':'string'},'namespace':{'type':'string'},"
                             + "'labels':{'type':'object','additionalProperties':{'type':'string'}},"
                             + "'annotations':{'type':'object','additionalProperties':{'type':'string'}},"
-                            + "'finalizers':{'type':'array','items':{'type':'string'}}}}"));
-
-    // k8s.io/apimachinery, api/resource: a number with a decimal or binary suffix, or an exponent
-    private static final String QUANTITY = "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))"
-            + "(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
+                            + "'finalizers':{'type':'array','items':{'type':'string'}},"
+                            // kubectl writes it into every template, as null
+                            + "'creationTimestamp':{'type':'string','format':'date-time','nullable':true}}}"));
 
     /** What to use instead of a type of the JDK. */
     private static final Map<Class<?>, String> ADVICE = Map.ofEntries(
@@ -117,6 +121,24 @@ public final class TypeSchemas {
     private final List<String> computed = new ArrayList<>();
     private final Deque<Type> within = new ArrayDeque<>();
     private final Codec codec = Codec.SHARED;
+    private final boolean forServer;
+
+    /** Generates the schemas of CRDs. */
+    public TypeSchemas() {
+        this(true);
+    }
+
+    private TypeSchemas(boolean forServer) {
+        this.forServer = forServer;
+    }
+
+    /**
+     * Generates schemas of what the codec writes, for code that makes up values. They lack ignored components, and the
+     * names that are only read: a property lists those under {@link #OTHER_NAMES}.
+     */
+    public static TypeSchemas ofWrittenValues() {
+        return new TypeSchemas(false);
+    }
 
     /**
      * The schema of a type.
@@ -125,14 +147,15 @@ public final class TypeSchemas {
      * @throws IllegalArgumentException if the type or an annotation has no schema that the API server accepts
      */
     public JsonObject of(Type type, String path) {
+        JacksonCheck.check(type);
         JsonObject schema = schema(type, path);
         ListTypes.complete(schema, path);
         return schema;
     }
 
     /**
-     * The paths of computed accessors of Immutables values, which have no property. Earlier releases of this library gave
-     * them one.
+     * The paths of computed accessors of Immutables values, and of ignored components of a status, which have no
+     * property. Earlier releases of this library gave them one.
      */
     public List<String> computed() {
         return List.copyOf(computed);
@@ -142,11 +165,16 @@ public final class TypeSchemas {
         Class<?> raw = TypeToken.of(type).getRawType();
         String simple = SIMPLE.get(raw);
         if (simple != null) {
-            return Json.parse(simple.replace('\'', '"'));
+            JsonObject schema = Json.parse(simple.replace('\'', '"'));
+            if (!ofStatus(path)) {
+                TypeLimits.add(schema, raw);
+            }
+            return schema;
         }
         if (raw == Quantity.class) {
             JsonObject schema = schema(IntOrString.class, path);
-            schema.addProperty("pattern", QUANTITY);
+            List.of("minimum", "maximum").forEach(schema::remove);
+            schema.addProperty("pattern", QuantitySchemas.PATTERN);
             return schema;
         }
         if (raw == Duration.class) {
@@ -156,7 +184,7 @@ public final class TypeSchemas {
         }
         if (raw.isEnum()) {
             JsonObject schema = schema(String.class, path);
-            schema.add("enum", Json.array(Codec.words(raw)));
+            schema.add("enum", Json.array(forServer ? Codec.allWords(raw) : Codec.words(raw)));
             return schema;
         }
         if (raw == Object.class || JsonElement.class.isAssignableFrom(raw)) {
@@ -180,6 +208,11 @@ public final class TypeSchemas {
             JsonObject schema = Json.parse("{\"type\":\"object\"}");
             schema.add("additionalProperties", schema(argument(type, Map.class, 1), path + "{}"));
             creatable(type, raw, new JsonObject(), path);
+            // in a list or a map, the estimated cost of a rule would exceed the API server's limit
+            if (!ofStatus(path) && !path.contains("[]") && !path.contains("{}")) {
+                TypeLimits.addForKeys(
+                        schema, TypeToken.of(argument(type, Map.class, 0)).getRawType());
+            }
             return schema;
         }
         if (raw.isRecord()) {
@@ -193,6 +226,11 @@ public final class TypeSchemas {
         }
         throw new IllegalArgumentException(
                 path + " is of type " + raw.getTypeName() + ", which has no schema: " + advice(raw));
+    }
+
+    // the operator writes the status, and one that it cannot read counts as none
+    private static boolean ofStatus(String path) {
+        return path.startsWith("status");
     }
 
     private static String advice(Class<?> raw) {
@@ -255,7 +293,7 @@ public final class TypeSchemas {
     }
 
     private JsonObject attributes(Type type, Class<?> raw, String path) {
-        boolean status = path.startsWith("status");
+        boolean status = ofStatus(path);
         Optional<Predicate<String>> reads = codec.membersRead(type);
         if (reads.isEmpty() && UnionShape.fits(raw)) {
             return union(type, raw, path); // throws with the reason why the type has no JSON form
@@ -275,7 +313,9 @@ public final class TypeSchemas {
     private static JsonObject described(Class<?> raw) {
         JsonObject schema = Json.parse("{\"type\":\"object\"}");
         Optional.ofNullable(raw.getAnnotation(Description.class))
-                .ifPresent(description -> schema.addProperty("description", description.value()));
+                .map(Description::value)
+                .or(() -> JacksonAnnotations.on(raw).text("JsonClassDescription"))
+                .ifPresent(description -> schema.addProperty("description", description));
         return schema;
     }
 
@@ -283,24 +323,81 @@ public final class TypeSchemas {
         JsonObject schema = described(raw);
         var properties = new JsonObject();
         for (SchemaProperty member : members) {
-            properties.add(member.name(), property(member, path + "." + member.name()));
+            String at = path + "." + member.name();
+            if (member.ignored()) {
+                ignored(member, at).ifPresent(property -> properties.add(member.name(), property));
+            } else {
+                properties.add(member.name(), property(member, at));
+                otherNames(member, properties, at);
+            }
         }
         schema.add("properties", properties);
         var required = members.stream()
-                .filter(SchemaProperty::required)
+                .filter(member ->
+                        member.required() && (!forServer || member.otherNames().isEmpty()))
                 .map(SchemaProperty::name)
                 .toList();
         if (!required.isEmpty()) {
             schema.add("required", Json.array(required));
         }
+        for (SchemaProperty member : members) {
+            if (forServer && member.required() && !member.otherNames().isEmpty() && !path.equals("status")) {
+                TypeLimits.requireOneOf(
+                        schema, Lists.asList(member.name(), member.otherNames().toArray(String[]::new)));
+            }
+        }
         SchemaRule.add(schema, SchemaRule.on(raw));
         return schema;
+    }
+
+    /** The API server would prune a stored field whose name the schema lacks. */
+    private void otherNames(SchemaProperty member, JsonObject properties, String path) {
+        JsonObject schema = properties.getAsJsonObject(member.name());
+        if (member.otherNames().isEmpty()) {
+            return;
+        }
+        // the codec must recognize the default, to which the API server would add the inner defaults
+        JsonElement value = Json.at(schema, "default");
+        boolean objects = value instanceof JsonObject || (value instanceof JsonArray items && !items.isEmpty());
+        if (objects && schema.toString().contains("\"properties\"")) {
+            throw new IllegalArgumentException(path + " has an object as its default, and the further names "
+                    + member.otherNames() + " through Jackson's annotations: give it one name with Gson's"
+                    + " @SerializedName. Earlier releases of the library stored it under the name of the component");
+        }
+        if (!forServer) {
+            schema.add(OTHER_NAMES, Json.array(member.otherNames()));
+            return;
+        }
+        for (String name : member.otherNames()) {
+            JsonObject other = schema.deepCopy();
+            other.remove("default");
+            other.addProperty("description", "Deprecated: use " + member.name() + ".");
+            properties.add(name, other);
+        }
+    }
+
+    /** Earlier releases of this library stored an ignored component, if its type has a schema. A spec keeps it. */
+    private Optional<JsonObject> ignored(SchemaProperty member, String path) {
+        if (ofStatus(path) || !forServer) {
+            computed.add(path);
+            return Optional.empty();
+        }
+        try {
+            JsonObject schema = property(member, path);
+            schema.addProperty("description", "Deprecated: do not set it.");
+            return Optional.of(schema);
+        } catch (IllegalArgumentException noSchema) {
+            return Optional.empty();
+        }
     }
 
     private JsonObject property(SchemaProperty property, String path) {
         boolean unknown = property.annotations().isAnnotationPresent(PreserveUnknown.class)
                 || property.annotations().isAnnotationPresent(EmbeddedResource.class);
         JsonObject schema = unknown ? schema(Object.class, path) : schema(property.type(), path);
+        if (!property.description().isEmpty()) {
+            schema.addProperty("description", property.description());
+        }
         Constraints.add(schema, property.annotations(), path);
         entries(schema, property.annotated(), path);
         Defaults.add(schema, property, path);

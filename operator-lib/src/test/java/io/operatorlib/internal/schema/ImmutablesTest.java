@@ -113,15 +113,15 @@ class ImmutablesTest {
                                 {"type":"object","properties":{
                                   "class":{"type":"string"},
                                   "counter":{"type":"object","properties":{
-                                    "chairs":{"type":"integer","format":"int32"},
-                                    "desks":{"type":"integer","format":"int32"},
+                                    "chairs":{"type":"integer","format":"int32","minimum":-2147483648,"maximum":2147483647},
+                                    "desks":{"type":"integer","format":"int32","minimum":-2147483648,"maximum":2147483647},
                                     "name":{"type":"string"}},"required":["desks"]},
                                   "image":{"type":"string","default":"example.com/busybox"},
-                                  "limit":{"type":"integer","format":"int32"},
+                                  "limit":{"type":"integer","format":"int32","minimum":-2147483648,"maximum":2147483647},
                                   "mirror":{"type":"string"},
                                   "note":{"type":"string"},
                                   "parts":{"type":"array","items":{"type":"string"}},
-                                  "size":{"type":"integer","format":"int32","minimum":0},
+                                  "size":{"type":"integer","format":"int32","minimum":0,"maximum":2147483647},
                                   "theme":{"type":"string"}},
                                  "required":["class","counter","size"]}
                                 """).toString());

@@ -3,7 +3,6 @@ package io.operatorlib.internal.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.collect.ImmutableList;
 import com.google.gson.annotations.SerializedName;
 import io.kubernetes.client.custom.IntOrString;
@@ -85,18 +84,19 @@ class JavaTypesTest {
             value = {
                 "store | {'type':'object','properties':{'disk':{'type':'object','properties':{'path':{'type':'string'}},"
                         + "'required':['path']},'s3Bucket':{'type':'object','properties':{'url':{'type':'string'},"
-                        + "'retries':{'type':'integer','format':'int32','default':3}},'required':['url']},"
+                        + "'retries':{'type':'integer','format':'int32','minimum':-2147483648,'maximum':2147483647,'default':3}},'required':['url']},"
                         + "'none':{'type':'object','properties':{}}},'minProperties':1,'maxProperties':1}",
                 "mounts | {'type':'array','items':{'type':'object','properties':{'name':{'type':'string'},"
                         + "'path':{'type':'string'}},'required':['name','path'],'x-kubernetes-map-type':'atomic'},"
-                        + "'x-kubernetes-list-type':'set'}",
+                        + "'x-kubernetes-list-type':'atomic'}",
                 "selectors | {'type':'array','items':{'type':'object','additionalProperties':{'type':'string'},"
-                        + "'x-kubernetes-map-type':'atomic'},'x-kubernetes-list-type':'set'}",
-                "ranges | {'type':'array','items':{'type':'array','items':{'type':'integer','format':'int32'},"
-                        + "'x-kubernetes-list-type':'atomic'},'x-kubernetes-list-type':'set'}",
+                        + "'x-kubernetes-map-type':'atomic'},'x-kubernetes-list-type':'atomic'}",
+                "ranges | {'type':'array','items':{'type':'array','items':{'type':'integer','format':'int32','minimum':-2147483648,'maximum':2147483647},"
+                        + "'x-kubernetes-list-type':'atomic'},'x-kubernetes-list-type':'atomic'}",
                 "price | {'type':'number'}",
                 "port | {'type':'integer','format':'int32','minimum':-32768,'maximum':32767}",
-                "slots | {'type':'object','additionalProperties':{'type':'string'}}",
+                "slots | {'type':'object','additionalProperties':{'type':'string'},'x-kubernetes-validations':"
+                        + "[{'rule':'self.all(k, k.matches(\\u0027^-?[0-9]{1,10}$\\u0027))','message':'each key must be an integer'}]}",
             })
     void eachTypeHasItsSchema(String field, String expected) {
         assertThat(Json.object(new TypeSchemas().of(Spec.class, "spec"), "properties", field))
@@ -241,18 +241,6 @@ class JavaTypesTest {
         refused(OfText.class, "spec.text is of type java.lang.CharSequence, which has no schema: use String");
         refused(OfBean.class, "Instead of Lombok's @Data or @Value, use a record");
         refused(OfDataClass.class, "kotlin.Triple, which has no schema: use a Kotlin data class with @JvmRecord");
-    }
-
-    record Renamed(
-            @JsonProperty("image-name") String image,
-            @SerializedName("pull-policy") String policy) {}
-
-    /** Stored objects have these names, so Jackson's annotation must not begin to count. */
-    @Test
-    void onlySerializedNameRenamesAField() {
-        assertThat(Json.object(new TypeSchemas().of(Renamed.class, "spec"), "properties")
-                        .keySet())
-                .containsExactly("image", "pull-policy");
     }
 
     private static void refused(Class<?> type, String message) {

@@ -22,15 +22,26 @@ record ConversionCheck(int objects, long seed) {
 
     /** Throws an {@link AssertionError} with a minimal object if the law is violated. */
     void hold(Kind<?, ?> hub, Kind<?, ?> kind, Law law) {
+        hold(hub, kind, false, law);
+    }
+
+    /** The same for objects that lack some of their fields. Each is converted several times, so there are fewer. */
+    void holdIfIncomplete(Kind<?, ?> hub, Kind<?, ?> kind, Law law) {
+        new ConversionCheck(Math.max(Math.min(objects, 100), objects / 20), seed).hold(hub, kind, true, law);
+    }
+
+    private void hold(Kind<?, ?> hub, Kind<?, ?> kind, boolean incomplete, Law law) {
         var random = new SplittableRandom(seed);
         var source = new RandomObjects(hub, kind, random);
         for (int i = 0; i < objects; i++) {
-            JsonObject object = i == 0 ? source.bare() : source.next();
+            JsonObject whole = i == 0 ? source.bare() : source.next();
+            JsonObject object = incomplete ? source.incomplete(whole) : whole;
             long drawn = random.nextLong();
             Function<JsonObject, Optional<String>> tried =
                     candidate -> ConversionLaws.broken(it -> law.broken(it, drawn), candidate);
             Optional<String> broken = tried.apply(object);
-            if (broken.isPresent()) {
+            // what fails for the whole object, too, is reported by the other checks
+            if (broken.isPresent() && !(incomplete && tried.apply(whole).isPresent())) {
                 JsonObject smallest = smallest(object, broken.get(), tried);
                 throw new AssertionError(tried.apply(smallest).orElseThrow()
                         + "\nthe smallest object that shows it, reduced from object "

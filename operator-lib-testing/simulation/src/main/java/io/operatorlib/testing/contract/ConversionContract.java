@@ -12,8 +12,8 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Contract tests for the conversion between the versions of a custom resource. Random objects are converted from the hub to
  * each spoke and back, and from each spoke to the hub and back, and must not change. An edit through an old version must
- * neither remove fields that the old version does not have, nor restore fields that were deleted. A test class implements the
- * interface:
+ * neither remove fields that the old version does not have, nor restore fields that were deleted. Objects that lack fields, as
+ * in a server-side apply, must convert, too. A test class implements the interface:
  *
  * <pre>{@code
  * class WebsiteConversionTest implements ConversionContract {
@@ -97,6 +97,14 @@ public interface ConversionContract {
                                 hubKind,
                                 spokeKind,
                                 (object, seed) -> laws.isExpressed(object, spoke, hub, inexpressible()))),
+                DynamicTest.dynamicTest(
+                        "incomplete objects of " + hub + " in " + spoke,
+                        () -> trial.holdIfIncomplete(
+                                hubKind, hubKind, (object, seed) -> laws.survivesIncomplete(object, hub, spoke))),
+                DynamicTest.dynamicTest(
+                        "incomplete objects of " + spoke + " in " + hub,
+                        () -> trial.holdIfIncomplete(
+                                hubKind, spokeKind, (object, seed) -> laws.survivesIncomplete(object, spoke, hub))),
                 DynamicTest.dynamicTest(
                         "an edit through " + spoke,
                         () -> trial.hold(

@@ -65,6 +65,14 @@ record ConversionLaws(To convert, String annotation) {
                         + difference("", object, back));
     }
 
+    /** An object that lacks fields, even required ones, is converted and comes back unchanged. */
+    Optional<String> survivesIncomplete(JsonObject object, String own, String other) {
+        return broken(it -> survives(it, own, other), object)
+                .map(violation ->
+                        violation + ". A server-side apply has such incomplete objects converted: the functions"
+                                + " must accept any value that the schema allows, and untyped ones any absent field");
+    }
+
     /** The other version expresses every field that is not declared as inexpressible. */
     Optional<String> isExpressed(JsonObject object, String own, String other, Set<String> inexpressible) {
         JsonObject back = to(unkept(to(object, other)), own);

@@ -5,9 +5,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
-import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.KindSchema;
+import io.operatorlib.internal.schema.SchemaObjections;
+import io.operatorlib.internal.schema.TypeLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -30,8 +31,20 @@ final class RandomObjects {
 
     private static final List<String> WORDS = List.of("a", "b", "c", "index", "v1", "A B", "ü", "", "0", "true");
 
-    private static final List<String> FORMS =
-            List.of("1Gi", "100m", "3", "1h30m", "10s", "30m", "3.6.16", "v3.5.21", "abc", "a", "Ready", "/a");
+    private static final List<String> FORMS = List.of(
+            "1Gi",
+            "100m",
+            "3",
+            "1h30m",
+            "10s",
+            "30m",
+            "3.6.16",
+            "v3.5.21",
+            "abc",
+            "a",
+            "Ready",
+            "/a",
+            "https://example.com");
 
     private final Kind<?, ?> kind;
     private final JsonObject schema;
@@ -45,11 +58,7 @@ final class RandomObjects {
      */
     RandomObjects(Kind<?, ?> hub, Kind<?, ?> kind, SplittableRandom random) {
         this.kind = kind;
-        Crd crd = Crd.hub(hub);
-        var versions = kind.version().equals(hub.version())
-                ? Json.objects(Json.parse(crd.json()), "spec", "versions")
-                : Json.objects(Json.parse(crd.spoke(CrdVersion.of(kind)).json()), "spec", "versions");
-        this.schema = Json.object(versions.get(versions.size() - 1), "schema", "openAPIV3Schema");
+        this.schema = new KindSchema(kind, kind.version().equals(hub.version()), false, false).treeOfWrittenValues();
         this.random = random;
     }
 
@@ -66,6 +75,34 @@ final class RandomObjects {
             }
         }
         return object;
+    }
+
+    /**
+     * An object without some of its fields, as the API server has it converted during a server-side apply. Field managers
+     * own the members of objects and the items of lists with keys one by one, and anything else as a whole.
+     */
+    JsonObject incomplete(JsonObject object) {
+        JsonObject copy = object.deepCopy();
+        for (String member : List.of("spec", "status")) {
+            thin(Json.object(copy, member), Json.object(schema, "properties", member), List.of());
+        }
+        return copy;
+    }
+
+    private void thin(JsonElement value, JsonObject of, List<JsonElement> keys) {
+        List<JsonElement> itemKeys = Json.list(of, "x-kubernetes-list-map-keys");
+        if (value instanceof JsonArray array && !itemKeys.isEmpty()) {
+            array.forEach(item -> thin(item, Json.object(of, "items"), itemKeys));
+        } else if (value instanceof JsonObject object && !of.has("x-kubernetes-map-type")) {
+            object.keySet().removeIf(name -> !keys.contains(new JsonPrimitive(name)) && random.nextInt(3) == 0);
+            object.asMap()
+                    .forEach((name, inner) -> thin(
+                            inner,
+                            Json.at(of, "properties", name) instanceof JsonObject known
+                                    ? known
+                                    : Json.object(of, "additionalProperties"),
+                            List.of()));
+        }
     }
 
     /** An object that has only metadata. */
@@ -191,8 +228,9 @@ final class RandomObjects {
     }
 
     private long number(JsonObject of) {
-        long least = Json.number(0, of, "minimum");
-        long most = Json.number(Math.max(least, 0) + 1000, of, "maximum");
+        long least = TypeLimits.ofInt(of, "minimum") ? 0 : Json.number(0, of, "minimum");
+        long usual = Math.max(least, 0) + 1000;
+        long most = TypeLimits.ofInt(of, "maximum") ? usual : Json.number(usual, of, "maximum");
         return random.nextLong(least, Math.max(least, most) + 1);
     }
 
@@ -210,11 +248,12 @@ final class RandomObjects {
         if (!formed.isEmpty()) {
             return formed;
         }
-        String pattern = Json.text(of, "pattern");
-        if (pattern.isEmpty()) {
+        if (!of.has("pattern") && !of.has("allOf")) {
             return word();
         }
-        var fitting = FORMS.stream().filter(form -> form.matches(pattern)).toList();
+        var fitting = FORMS.stream()
+                .filter(form -> SchemaObjections.to(new JsonPrimitive(form), of).isEmpty())
+                .toList();
         return fitting.isEmpty() ? word() : fitting.get(random.nextInt(fitting.size()));
     }
 

@@ -6,6 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -126,6 +127,7 @@ final class WebhookTrial {
             whatIsResetIsRepaired(work);
             certificatesAreRotatedUnderLoad();
         }
+        incompleteObjectsAreConverted();
         aReplicaReplacesExpiredCertificatesAtStartup();
         twoReplicasShareTheirCertificates();
         return report.toString();
@@ -163,6 +165,24 @@ final class WebhookTrial {
         assertThat(Json.object(client.get(V1, key("new")), "spec")).isEqualTo(Json.parse("{size: 3, motto: wow}"));
         client.delete(V1, key("old"), DeleteOptions.DEFAULT);
         assertThat(client.find(V2, key("old"))).isEmpty();
+    }
+
+    private void incompleteObjectsAreConverted() throws Exception {
+        Crd crd = ApplyAcrossVersions.CRD;
+        var server = ConversionServer.at("https://127.0.0.1:" + freePort(), "portals-webhook")
+                .namespace("default")
+                .converting(ApplyAcrossVersions.CONVERSION);
+        try (var work = ConversionWebhookManager.start(
+                server, api, clock, List.of(crd), InetAddress.getLoopbackAddress(), QUICK)) {
+            client.apply(
+                    CRDS,
+                    new ResourceKey("", crd.name()),
+                    Json.parse(work.prepared(crd).json()),
+                    "trial",
+                    true);
+            await("the conversion of a second kind", System.nanoTime(), work::ready);
+            new ApplyAcrossVersions(client).check();
+        }
     }
 
     private void listsAreServedInEachVersion() {

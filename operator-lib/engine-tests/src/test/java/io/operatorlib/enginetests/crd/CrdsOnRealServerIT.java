@@ -58,6 +58,11 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    void anUpgradeKeepsStoredObjectsAndRefusesWhatCannotBeRead() throws Exception {
+        SchemaUpgradeTest.check(server.api(), scheduler);
+    }
+
+    @Test
     void aMigrationThatIsKilledTenTimesWritesEveryObjectInTheNewVersion() throws Exception {
         StorageMigrationTest.migrate("kube-apiserver", server.api(), scheduler);
     }

@@ -6,6 +6,7 @@ import com.google.gson.annotations.SerializedName;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.custom.Quantity;
 import io.operatorlib.Kind;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.Default;
@@ -120,5 +121,11 @@ class JavaTypesOnServerTest {
         var stored = new KubeClient(api).create(KindRef.of(KIND), "default", object, "types");
 
         assertThat(codec.resource(KIND, stored).spec()).isEqualTo(spec);
+
+        object.add("metadata", Json.parse("{\"name\":\"applied\"}"));
+        var applied = new KubeClient(api)
+                .apply(KindRef.of(KIND), new ResourceKey("default", "applied"), object, "types", true);
+
+        assertThat(codec.resource(KIND, applied).spec()).isEqualTo(spec);
     }
 }

@@ -11,6 +11,8 @@ import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -135,6 +137,34 @@ class ConversionContractTest {
     @Test
     void defaultsSealedInterfacesAndUuidsSurviveAConversionThatChangesNothing() {
         assertThat(complaints(Shop.class, shop -> shop)).isEmpty();
+    }
+
+    @Test
+    void aConverterThatNeedsARequiredFieldIsCaughtOnAnIncompleteObject() {
+        UnaryOperator<Map<String, Object>> careless = object -> {
+            if (object.get("spec") instanceof Map<?, ?> spec) {
+                Objects.requireNonNull(spec.get("width"), "no width");
+            }
+            return object;
+        };
+        var conversion = Conversion.hub(Kind.of("example.com", "v2", "Shop", Sign.class, Sign.class))
+                .untypedSpoke(Kind.of("example.com", "v1", "Shop", Sign.class, Sign.class), careless, careless);
+
+        assertThat(complaints(new ConversionContract() {
+                    @Override
+                    public Conversion<?, ?> conversion() {
+                        return conversion;
+                    }
+
+                    @Override
+                    public int objects() {
+                        return 200;
+                    }
+                }))
+                .hasSize(2)
+                .allSatisfy(complaint -> assertThat(complaint)
+                        .startsWith("incomplete objects of")
+                        .contains("no width", "server-side apply"));
     }
 
     @Test

@@ -1,0 +1,181 @@
+package io.operatorlib.internal.json;
+
+import com.google.common.reflect.TypeToken;
+import com.google.gson.annotations.SerializedName;
+import io.operatorlib.crd.PreserveUnknown;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Refuses those of Jackson's annotations that would change the JSON form of a type, and that the codec does not honour. */
+public final class JacksonCheck {
+    /** They are honoured everywhere, or do not change what an API server stores. */
+    private static final Set<String> ANYWHERE = Set.of(
+            "JsonPropertyDescription",
+            "JsonClassDescription",
+            "JsonPropertyOrder",
+            "JsonInclude",
+            "JsonIgnoreProperties",
+            "JsonAutoDetect",
+            "JsonPOJOBuilder",
+            "JsonSerialize",
+            "JsonDeserialize");
+
+    private static final Set<String> NAMING = Set.of("JsonProperty", "JsonAlias", "JsonIgnore");
+
+    /** Of an annotation that is accepted, only these attributes may be set. */
+    private static final Map<String, Set<String>> ATTRIBUTES = Map.of(
+            "JsonSerialize", Set.of("as"),
+            "JsonDeserialize", Set.of("as", "builder"),
+            "JsonInclude", Set.of("value", "content"),
+            "JsonIgnoreProperties", Set.of("value", "ignoreUnknown"),
+            "JsonProperty", Set.of("value", "required", "isRequired", "index", "defaultValue"));
+
+    private static final Map<String, String> ADVICE = Map.of(
+            "JsonNaming", "name each component with @JsonProperty",
+            "JsonUnwrapped", "declare the components of the inner record in the outer one",
+            "JsonAnyGetter", "use a component of type Map<String, Object>",
+            "JsonAnySetter", "use a component of type Map<String, Object>",
+            "JsonTypeInfo", "use a sealed interface of records without it",
+            "JsonSubTypes", "use a sealed interface of records without it",
+            "JsonFormat", "use a String with a @Pattern",
+            "JsonProperty",
+                    "use it only to name a record's component or an enum's constant, and otherwise Gson's @SerializedName");
+
+    private final Set<Type> seen = new HashSet<>();
+
+    private JacksonCheck() {}
+
+    /**
+     * Checks a type and the types of its members.
+     *
+     * @throws IllegalArgumentException naming the annotation, its place and what to do
+     */
+    public static void check(Type type) {
+        new JacksonCheck().visit(type);
+    }
+
+    private void visit(Type type) {
+        if (!seen.add(type)) {
+            return;
+        }
+        if (type instanceof ParameterizedType generic) {
+            Arrays.stream(generic.getActualTypeArguments()).forEach(this::visit);
+        }
+        Class<?> raw = TypeToken.of(type).getRawType();
+        boolean value = Modifier.isAbstract(raw.getModifiers()) && !raw.isPrimitive() && !raw.isArray();
+        if (raw.getName().startsWith("java.") || !(raw.isRecord() || raw.isEnum() || value)) {
+            return;
+        }
+        allow(JacksonAnnotations.on(raw), Set.of(), raw.getSimpleName());
+        if (raw.isEnum()) {
+            constants(raw);
+        } else if (raw.isRecord()) {
+            components(raw);
+        } else if (raw.isSealed()) {
+            Arrays.stream(raw.getPermittedSubclasses()).forEach(this::visit);
+        } else {
+            Arrays.stream(raw.getMethods()).forEach(this::attribute);
+        }
+    }
+
+    private static void constants(Class<?> type) {
+        for (var field : type.getDeclaredFields()) {
+            allow(
+                    JacksonAnnotations.on(field),
+                    Set.of("JsonProperty", "JsonAlias", "JsonValue"),
+                    place(type, field.getName()));
+        }
+        for (Object constant : type.getEnumConstants()) {
+            if (!(JacksonAnnotations.jsonValue((Enum<?>) constant).orElse("") instanceof String)) {
+                throw refused("JsonValue", type.getSimpleName(), "let it return a String");
+            }
+        }
+    }
+
+    private void components(Class<?> record) {
+        List<RecordComponent> components = List.of(record.getRecordComponents());
+        for (RecordComponent component : components) {
+            allow(JacksonAnnotations.on(component), NAMING, place(record, component.getName()));
+            if (!component.getAccessor().isAnnotationPresent(PreserveUnknown.class)
+                    && !JacksonAnnotations.on(component).flag("JsonIgnore")) {
+                visit(component.getGenericType());
+            }
+        }
+        for (Method method : record.getDeclaredMethods()) {
+            if (!method.isSynthetic()
+                    && components.stream()
+                            .noneMatch(component -> component.getAccessor().equals(method))) {
+                allow(JacksonAnnotations.on(method), Set.of("JsonIgnore"), place(record, method.getName()));
+            }
+        }
+        List<Class<?>> canonical =
+                components.stream().<Class<?>>map(RecordComponent::getType).toList();
+        for (Constructor<?> constructor : record.getDeclaredConstructors()) {
+            if (!constructor.isSynthetic()
+                    && !List.of(constructor.getParameterTypes()).equals(canonical)) {
+                allow(JacksonAnnotations.on(constructor), Set.of(), "a constructor of " + record.getSimpleName());
+            }
+        }
+    }
+
+    // Immutables generates the adapter, and does not look at Jackson's annotations for it
+    private void attribute(Method accessor) {
+        if (accessor.getParameterCount() > 0 || !Modifier.isAbstract(accessor.getModifiers())) {
+            return;
+        }
+        var annotations = JacksonAnnotations.on(accessor);
+        boolean renames = annotations
+                .text("JsonProperty")
+                .filter(name -> !accessor.getName().equals(name)
+                        && !accessor.getName().matches("(?i)(get|is)\\Q" + name + "\\E"))
+                .isPresent();
+        allow(
+                annotations,
+                renames && !accessor.isAnnotationPresent(SerializedName.class) ? Set.of() : Set.of("JsonProperty"),
+                place(accessor.getDeclaringClass(), accessor.getName()));
+        if (!accessor.isAnnotationPresent(PreserveUnknown.class)) {
+            visit(accessor.getGenericReturnType());
+        }
+    }
+
+    private static String place(Class<?> type, String member) {
+        return type.getSimpleName() + "." + member;
+    }
+
+    private static void allow(JacksonAnnotations annotations, Set<String> here, String place) {
+        for (Annotation annotation : annotations.all()) {
+            String name = annotation.annotationType().getSimpleName();
+            if (!(ANYWHERE.contains(name) || here.contains(name)) || setsMore(annotation)) {
+                throw refused(name, place, ADVICE.getOrDefault(name, "use a record that has the form of the JSON"));
+            }
+        }
+    }
+
+    private static boolean setsMore(Annotation annotation) {
+        Set<String> allowed = ATTRIBUTES.get(annotation.annotationType().getSimpleName());
+        return allowed != null
+                && Arrays.stream(annotation.annotationType().getDeclaredMethods())
+                        .filter(attribute -> !allowed.contains(attribute.getName()))
+                        .anyMatch(attribute -> !Objects.deepEquals(
+                                attribute.getDefaultValue(),
+                                JacksonAnnotations.value(annotation, attribute.getName())
+                                        .orElse(null)));
+    }
+
+    private static IllegalArgumentException refused(String annotation, String place, String advice) {
+        return new IllegalArgumentException(
+                "Jackson's @" + annotation + " on " + place + " is not supported in this form: " + advice
+                        + ". Earlier releases of the library ignored it: if you remove it, stored objects are read as before");
+    }
+}

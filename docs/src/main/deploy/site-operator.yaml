@@ -40,6 +40,14 @@ rules:
 - apiGroups: ["events.k8s.io"]
   resources: [events]
   verbs: [create, patch]
+---
+# its Lease, in its own namespace
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: site-operator
+  namespace: site-operator
+rules:
 - apiGroups: ["coordination.k8s.io"]
   resources: [leases]
   verbs: [create]
@@ -48,7 +56,7 @@ rules:
   resourceNames: [site-operator]
   verbs: [get, update, watch]
 ---
-# what its plans write: of the printed role without ConfigMaps, which it only reads, and without deletions
+# what its plans write: of the printed role, without deletions
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -82,6 +90,20 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: site-operator-plans
+subjects:
+- kind: ServiceAccount
+  name: site-operator
+  namespace: site-operator
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: site-operator
+  namespace: site-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: site-operator
 subjects:
 - kind: ServiceAccount
   name: site-operator

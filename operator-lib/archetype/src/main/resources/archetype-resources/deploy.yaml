@@ -38,6 +38,14 @@ rules:
 - apiGroups: ["events.k8s.io"]
   resources: [events]
   verbs: [create, patch]
+---
+# its Lease, in its own namespace
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ${artifactId}
+  namespace: ${artifactId}
+rules:
 - apiGroups: ["coordination.k8s.io"]
   resources: [leases]
   verbs: [create]
@@ -77,6 +85,20 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: ${artifactId}-plans
+subjects:
+- kind: ServiceAccount
+  name: ${artifactId}
+  namespace: ${artifactId}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ${artifactId}
+  namespace: ${artifactId}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: ${artifactId}
 subjects:
 - kind: ServiceAccount
   name: ${artifactId}

@@ -3,6 +3,7 @@ package io.operatorlib;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +65,7 @@ public record Controller<S, T>(
         observations = List.copyOf(observations);
         performers = List.copyOf(performers);
         finalizers = List.copyOf(finalizers);
+        finalizers.forEach(name -> Names.requireQualified("a finalizer", name));
         distinct(kind, owned.stream().map(Selection::name).toList());
         distinct(kind, watched.stream().map(each -> each.selection().name()).toList());
         if (workers < 1) {

@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -32,7 +33,7 @@ public final class ControllerOptions {
     private final EngineSettings.Loop loop;
     private final List<Access> accesses;
 
-    private record Access(KindRef kind, List<String> verbs) {}
+    private record Access(KindRef kind, List<String> verbs, Need need) {}
 
     private ControllerOptions(KindRef kind, EngineSettings.Loop loop, List<Access> accesses) {
         this.kind = kind;
@@ -78,12 +79,30 @@ public final class ControllerOptions {
      * @param verbs names of the client's methods, which are also the verbs of RBAC
      */
     public ControllerOptions actionsMay(Class<? extends KubernetesObject> type, String... verbs) {
-        return with(new Access(BuiltInKinds.of(type), List.of(verbs)));
+        return with(new Access(BuiltInKinds.of(type), List.of(verbs), Need.ALWAYS));
     }
 
     /** As {@link #actionsMay(Class, String...)}, for any kind. */
     public ControllerOptions actionsMay(ObjectKind<?> type, String... verbs) {
-        return with(new Access(KindRef.of(type), List.of(verbs)));
+        return with(new Access(KindRef.of(type), List.of(verbs), Need.ALWAYS));
+    }
+
+    /**
+     * Declares what plans do with a built-in kind that the controller does not own, for the RBAC manifests.
+     *
+     * <pre>{@code
+     * ControllerOptions.of(SITE).plansMay(V1PersistentVolumeClaim.class, "create", "patch")
+     * }</pre>
+     *
+     * @param verbs verbs of RBAC. {@link Plan#apply} needs {@code get}, {@code create} and {@code patch}
+     */
+    public ControllerOptions plansMay(Class<? extends KubernetesObject> type, String... verbs) {
+        return with(new Access(BuiltInKinds.of(type), List.of(verbs), Need.IF_PLANNED));
+    }
+
+    /** As {@link #plansMay(Class, String...)}, for any kind. */
+    public ControllerOptions plansMay(ObjectKind<?> type, String... verbs) {
+        return with(new Access(KindRef.of(type), List.of(verbs), Need.IF_PLANNED));
     }
 
     private ControllerOptions with(Access access) {
@@ -102,7 +121,12 @@ public final class ControllerOptions {
         return loop;
     }
 
+    /** Tells whether these options cannot conflict with others, because they only declare permissions. */
+    boolean onlyPermissions() {
+        return !accesses.isEmpty() && loop.equals(EngineSettings.Loop.DEFAULT);
+    }
+
     void addPermissions(RequiredPermissions permissions) {
-        accesses.forEach(access -> permissions.require(access.kind(), "", access.verbs()));
+        accesses.forEach(access -> permissions.declare(access.kind(), access.need(), access.verbs()));
     }
 }

@@ -1,9 +1,9 @@
 package io.operatorlib;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of an external system as it was last polled: known, or unknown with a reason. Unknown never means absent: a

@@ -8,6 +8,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.kube.Names;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Tracing;
 import java.io.UncheckedIOException;
@@ -44,6 +45,7 @@ public final class Operator {
 
     /** An operator with this name, to which you add CRDs and controllers. */
     public static Operator named(String name) {
+        Names.requirePrintable("an operator", name);
         return new Operator(ImmutableOperatorParts.of(name));
     }
 
@@ -81,6 +83,7 @@ public final class Operator {
 
     /** Restricts the operator to these namespaces; an empty list means all. */
     public Operator namespaces(List<String> names) {
+        names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));
         return new Operator(parts.withNamespaces(names));
     }
 
@@ -188,9 +191,9 @@ public final class Operator {
     }
 
     /**
-     * The RBAC manifests of this operator in YAML, derived from its controllers. The role with the operator's name has
-     * the permissions that it always needs; the role {@code <name>-plans} has those of everything that its plans could
-     * do, from which you remove what they never do.
+     * The RBAC manifests of this operator in YAML, derived from its controllers. The roles with the operator's name have
+     * the permissions that it always needs; the roles {@code <name>-plans} let its plans write the kinds that it owns. The
+     * permissions for the Lease and the webhook server are in a Role of their namespace, by default {@code POD_NAMESPACE}.
      */
     public String rbacManifests() {
         return parts.rbacManifests();

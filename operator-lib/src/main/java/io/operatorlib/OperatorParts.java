@@ -74,14 +74,19 @@ abstract class OperatorParts {
 
     String rbacManifests() {
         LeaderElection election = election();
-        RequiredPermissions needed =
-                election == null ? permissions() : permissions().electing(election.name());
-        conversion().ifPresent(needed::converting);
-        return new RbacManifests(needed, name(), namespaces()).yaml();
+        boolean assumed = (election != null && election.namespace().isEmpty())
+                || conversion().filter(server -> server.namespace().isEmpty()).isPresent();
+        String note = "# The operator is taken to run in the namespace " + PodEnvironment.namespace()
+                + ". For another one, set POD_NAMESPACE and print the roles again.\n";
+        return (assumed ? note : "") + new RbacManifests(permissions(), name(), namespaces()).yaml();
+    }
+
+    private Optional<ConversionServer> placedServer() {
+        return conversion().map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
     }
 
     String crdManifests() {
-        var here = conversion().map(by -> by.namespace().isEmpty() ? by.namespace(PodEnvironment.namespace()) : by);
+        var here = placedServer();
         return crds().stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
     }
 
@@ -101,6 +106,14 @@ abstract class OperatorParts {
             for (AdmissionPhase phase : AdmissionPhase.values()) {
                 permissions.require(phase.kind(), name(), List.of("get", "create", "patch"));
             }
+        }
+        LeaderElection election = election();
+        if (election != null) {
+            permissions.electing(PodEnvironment.fill(election));
+        }
+        placedServer().ifPresent(permissions::serving);
+        if (!namespaces().isEmpty()) {
+            permissions.outsideOfWatchedNamespaces(crds(), policy(), controllers());
         }
         return permissions;
     }
@@ -159,7 +172,7 @@ abstract class OperatorParts {
                 throw new IllegalStateException(
                         name() + " has options for " + each.kind() + ", but no controller: add .controller(...)");
             }
-            if (loops.put(each.kind(), each.loop()) != null) {
+            if (!each.onlyPermissions() && loops.put(each.kind(), each.loop()) != null) {
                 throw new IllegalStateException(
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }

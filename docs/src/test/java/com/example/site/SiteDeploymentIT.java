@@ -132,14 +132,14 @@ class SiteDeploymentIT {
     @Test
     void theManifestGrantsWhatTheOperatorPrints() throws IOException {
         var printed = objects(SiteOperator.operator(new HttpDns(URI.create("http://localhost")))
-                .leaderElection(LeaderElection.lease("site-operator"))
+                .leaderElection(LeaderElection.lease("site-operator").namespace("site-operator"))
                 .rbacManifests());
         var shipped = objects(Files.readString(MANIFEST)).stream()
-                .filter(object -> object.get("kind").getAsString().equals("ClusterRole"))
+                .filter(object -> object.get("kind").getAsString().endsWith("Role"))
                 .toList();
         assertThat(shipped).hasSameSizeAs(printed);
-        assertThat(shipped.get(0)).isEqualTo(printed.get(0));
-        assertThat(grants(printed.get(1))).containsAll(grants(shipped.get(1)));
+        assertThat(shipped.subList(0, 2)).isEqualTo(printed.subList(0, 2));
+        assertThat(grants(printed.get(2))).containsAll(grants(shipped.get(2)));
     }
 
     private static Set<String> grants(JsonObject role) {

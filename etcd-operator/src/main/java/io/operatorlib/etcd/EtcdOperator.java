@@ -43,7 +43,9 @@ public final class EtcdOperator {
                 .crd(CustomResources.BACKUPS)
                 .crd(CustomResources.RESTORES)
                 .controller(Controllers.clusters(etcd))
+                .options(Controllers.CLUSTER_OPTIONS)
                 .controller(Controllers.backups(OperatorImage.of(System.getenv())))
+                .options(Controllers.BACKUP_OPTIONS)
                 .controller(Controllers.restores(OperatorImage.of(System.getenv())));
     }
 
@@ -51,7 +53,8 @@ public final class EtcdOperator {
     public static Operator ofClusters(Etcd etcd) {
         return Operator.named("etcd-operator")
                 .crd(CustomResources.CLUSTERS_TODAY)
-                .controller(Controllers.clusters(etcd));
+                .controller(Controllers.clusters(etcd))
+                .options(Controllers.CLUSTER_OPTIONS);
     }
 
     /** The operator with leader election, as it is installed. */

@@ -1,5 +1,6 @@
 package io.operatorlib.conversion;
 
+import io.operatorlib.internal.kube.Names;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ public record ConversionServer(
         if (service.isEmpty() == url.isEmpty()) {
             throw new IllegalArgumentException("a webhook needs either a Service or a URL");
         }
+        Names.requireLabelOrEmpty("a Service", service);
+        Names.requireLabelOrEmpty("a namespace", namespace);
+        Names.requireObject("a Secret", secret);
     }
 
     private ImmutableConversionServerDraft draft() {

@@ -1,5 +1,6 @@
 package io.operatorlib.leader;
 
+import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 
 /**
@@ -41,6 +42,8 @@ public record LeaderElection(
         if (name.isBlank()) {
             throw new IllegalArgumentException("a lease needs a name");
         }
+        Names.requireObject("a Lease", name);
+        Names.requireLabelOrEmpty("a namespace", namespace);
         if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.toNanosPart() != 0) {
             throw new IllegalArgumentException("a lease must last whole seconds, at least one: " + duration);
         }
@@ -58,7 +61,11 @@ public record LeaderElection(
         }
     }
 
-    /** An election with the Lease of this name, which is created if it does not exist. */
+    /**
+     * An election with the Lease of this name, which is created if it does not exist.
+     *
+     * @throws IllegalArgumentException if Kubernetes allows no such name, for example one with capitals
+     */
     public static LeaderElection lease(String name) {
         return new LeaderElection(name, "", DURATION, RETRY, "", false);
     }

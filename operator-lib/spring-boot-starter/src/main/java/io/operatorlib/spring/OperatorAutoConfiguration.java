@@ -101,7 +101,16 @@ public class OperatorAutoConfiguration {
         if (own != null) {
             return operator.leaderElection(own);
         }
-        return properties.leaderElection() ? operator.leaderElection(LeaderElection.lease(name)) : operator;
+        return properties.leaderElection() ? operator.leaderElection(leaseOf(name)) : operator;
+    }
+
+    private static LeaderElection leaseOf(String name) {
+        try {
+            return LeaderElection.lease(name);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getMessage() + ". Set operatorlib.name, or define a LeaderElection bean", e);
+        }
     }
 
     @Bean

@@ -161,4 +161,13 @@ class OperatorAutoConfigurationTest {
                 .withPropertyValues("operatorlib.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(OperatorLifecycle.class));
     }
+
+    @Test
+    void anApplicationNameThatNoLeaseCanHaveStopsTheStart() {
+        runner.withUserConfiguration(Application.class)
+                .withPropertyValues("spring.application.name=PagesOperator", "operatorlib.leader-election=true")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("PagesOperator", "Lease", "operatorlib.name"));
+    }
 }

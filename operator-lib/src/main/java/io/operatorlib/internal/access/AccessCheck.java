@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * <p><b>Flow.</b> Each permission is checked by a SelfSubjectAccessReview. While one is missing, all are checked again
  * every {@link #AGAIN}; once none is missing, the check ends.
  *
- * <p><b>Limits.</b> Permissions that are revoked later show only in failing reconciles. If the API server does not
- * answer an access review, the permission counts as granted.
+ * <p><b>Limits.</b> Permissions that are revoked later show only in failing reconciles. If the API server refuses
+ * access reviews, all permissions count as granted.
  */
 public final class AccessCheck {
     /** Short, because a person grants the permissions in the log and checks whether that helped. */
@@ -47,7 +47,7 @@ public final class AccessCheck {
         this.client = new KubeClient(kube);
         this.scheduler = scheduler;
         this.permissions = permissions;
-        this.namespaces = namespaces.isEmpty() ? List.of("") : List.copyOf(namespaces);
+        this.namespaces = List.copyOf(namespaces);
     }
 
     /** Starts the check in its own thread, which an interrupt ends. */
@@ -74,18 +74,24 @@ public final class AccessCheck {
                 scheduler.sleep(AGAIN);
                 missing = ask(RequiredPermission.Need.ALWAYS);
             }
-            LOG.info("all required permissions are granted");
+            List<String> occasional = ask(RequiredPermission.Need.AT_TIMES, RequiredPermission.Need.MIGRATION);
+            if (occasional.isEmpty()) {
+                LOG.info("all required permissions are granted");
+            } else {
+                LOG.warn("permissions are missing that the operator needs at times missing={}", occasional);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ApiException e) {
+            missing = List.of();
             LOG.warn("the permissions could not be checked problem=\"{}\"", e.getMessage());
         }
     }
 
-    private List<String> ask(RequiredPermission.Need need) throws InterruptedException {
+    private List<String> ask(RequiredPermission.Need... needs) throws InterruptedException {
         var refused = new ArrayList<String>();
-        for (RequiredPermission permission : permissions.of(need)) {
-            for (String namespace : permission.namespaced() ? namespaces : List.of("")) {
+        for (RequiredPermission permission : permissions.of(needs)) {
+            for (String namespace : permission.places(namespaces)) {
                 if (!granted(permission, namespace)) {
                     refused.add(permission + (namespace.isEmpty() ? "" : " in " + namespace));
                 }
@@ -101,6 +107,11 @@ public final class AccessCheck {
                 return Json.object(reply, "status").get("allowed") instanceof JsonPrimitive allowed
                         && allowed.getAsBoolean();
             } catch (KubeApi.NoReplyException e) {
+                scheduler.sleep(AGAIN);
+            } catch (ApiException e) {
+                if (e.code() != 429 && e.code() < 500) {
+                    throw e;
+                }
                 scheduler.sleep(AGAIN);
             }
         }

@@ -1,18 +1,27 @@
 package io.operatorlib.internal.access;
 
+import io.operatorlib.internal.access.RequiredPermission.Need;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The RBAC roles of an operator, in YAML. One role has the permissions that the operator always needs. The other one
- * has everything that its plans might do; the author removes what they never do. Pure functions.
+ * The RBAC roles of an operator, in YAML: for each need a ClusterRole, and a Role in each namespace in which something is needed.
+ * Pure functions.
  */
 public final class RbacManifests {
+    private static final String MIGRATION =
+            "# Storage migration rewrites the objects of all namespaces. Bind this role before you retire a version.\n";
+    private static final String ESCALATION = """
+            # The API server lets the operator write roles and bindings only if it has all their permissions itself.
+            # Otherwise add "bind" on each role that it binds, and "escalate" on each that it writes, with resourceNames.
+            """;
+
     private final RequiredPermissions permissions;
     private final String name;
     private final List<String> namespaces;
@@ -26,26 +35,31 @@ public final class RbacManifests {
     /** The roles, one document each. */
     public String yaml() {
         var documents = new ArrayList<String>();
-        add(documents, name, permissions.of(RequiredPermission.Need.ALWAYS));
-        add(documents, name + "-plans", permissions.of(RequiredPermission.Need.IF_PLANNED));
+        add(documents, name, permissions.of(Need.ALWAYS, Need.AT_TIMES), "");
+        List<RequiredPermission> planned = permissions.of(Need.IF_PLANNED);
+        add(documents, name + "-plans", planned, adviceOnRoles(planned));
+        add(documents, name + "-migration", permissions.of(Need.MIGRATION), MIGRATION);
         return String.join("---\n", documents);
     }
 
-    private void add(List<String> documents, String role, Collection<RequiredPermission> some) {
-        var everywhere = some.stream()
-                .filter(permission -> namespaces.isEmpty() || !permission.namespaced())
-                .toList();
-        var inNamespaces = some.stream()
-                .filter(permission -> !namespaces.isEmpty() && permission.namespaced())
-                .toList();
-        if (!everywhere.isEmpty()) {
-            documents.add(document("ClusterRole", "  name: " + role + "\n", everywhere));
+    private void add(List<String> documents, String role, List<RequiredPermission> some, String comment) {
+        var byPlace = new TreeMap<String, List<RequiredPermission>>();
+        for (RequiredPermission permission : some) {
+            permission
+                    .places(namespaces)
+                    .forEach(place -> byPlace.computeIfAbsent(place, any -> new ArrayList<>())
+                            .add(permission));
         }
-        if (!inNamespaces.isEmpty()) {
-            for (String namespace : namespaces) {
-                documents.add(document("Role", "  name: " + role + "\n  namespace: " + namespace + "\n", inNamespaces));
-            }
-        }
+        byPlace.forEach((place, there) -> documents.add(comment
+                + (place.isEmpty()
+                        ? document("ClusterRole", "  name: " + role + "\n", there)
+                        : document("Role", "  name: " + role + "\n  namespace: " + place + "\n", there))));
+    }
+
+    /** These verbs let the operator grant itself anything, so only its author can decide on them. */
+    private static String adviceOnRoles(List<RequiredPermission> planned) {
+        boolean writesRbac = planned.stream().anyMatch(each -> each.group().equals("rbac.authorization.k8s.io"));
+        return writesRbac ? ESCALATION : "";
     }
 
     private static String document(String kind, String metadata, List<RequiredPermission> some) {
@@ -64,14 +78,14 @@ public final class RbacManifests {
 
     /** The rules with their resources. Resources of a group with the same verbs share a rule. */
     private static Map<Rule, Set<String>> rules(List<RequiredPermission> some) {
-        var verbs = new LinkedHashMap<List<String>, List<String>>();
+        var verbs = new LinkedHashMap<List<String>, Set<String>>();
         for (RequiredPermission each : some) {
-            verbs.computeIfAbsent(List.of(each.group(), each.resource(), each.object()), any -> new ArrayList<>())
+            verbs.computeIfAbsent(List.of(each.group(), each.resource(), each.object()), any -> new LinkedHashSet<>())
                     .add(each.verb());
         }
         var rules = new LinkedHashMap<Rule, Set<String>>();
         verbs.forEach((about, allowed) -> rules.computeIfAbsent(
-                        new Rule(about.get(0), about.get(2), allowed), any -> new TreeSet<>())
+                        new Rule(about.get(0), about.get(2), List.copyOf(allowed)), any -> new TreeSet<>())
                 .add(about.get(1)));
         return rules;
     }

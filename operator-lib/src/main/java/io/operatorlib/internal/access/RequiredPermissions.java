@@ -3,6 +3,7 @@ package io.operatorlib.internal.access;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Selection;
+import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
@@ -10,9 +11,11 @@ import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.leader.LeaderElection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The permissions that an operator needs, derived from its CRDs and controllers. */
 public final class RequiredPermissions {
@@ -29,8 +32,8 @@ public final class RequiredPermissions {
 
     private static final KindRef LEASES = new KindRef("coordination.k8s.io", "v1", "Lease", "leases", true);
 
-    // by resource and verb, so that a permission that is always needed stays so
-    private final Map<List<String>, RequiredPermission> all = new LinkedHashMap<>();
+    // by resource, verb and namespace, so that a permission that is always needed stays so
+    private final Map<List<?>, RequiredPermission> all = new LinkedHashMap<>();
 
     /** The permissions of an operator. */
     public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
@@ -43,30 +46,45 @@ public final class RequiredPermissions {
 
     private RequiredPermissions() {}
 
-    /** Adds the permissions for leader election. */
-    public RequiredPermissions electing(String lease) {
-        add(LEASES, "", "", Need.ALWAYS, List.of("create"));
-        add(LEASES, "", lease, Need.ALWAYS, List.of("get", "update", "watch"));
-        return this;
+    /** Adds the permissions for a leader election whose namespace is set. */
+    public void electing(LeaderElection election) {
+        String namespace = election.namespace();
+        addIn(namespace, LEASES, "", Need.AT_TIMES, List.of("create"));
+        addIn(namespace, LEASES, election.name(), Need.ALWAYS, List.of("get", "update"));
+        addIn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
     }
 
     /**
-     * Adds the permissions of a conversion webhook: to use its Secret, to create an object of each version as a dry
-     * run, and to list the pods behind its Service.
+     * Adds the permissions of a webhook server whose namespace is set: to use its Secret, to create an object of each version as
+     * a dry run, and to list the pods behind its Service.
      */
-    public RequiredPermissions converting(ConversionServer server) {
+    public void serving(ConversionServer server) {
+        String namespace = server.namespace();
         if (server.certificatesFromElsewhere()) {
-            add(SECRETS, "", server.secret(), Need.ALWAYS, List.of("get"));
+            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
         } else {
-            add(SECRETS, "", "", Need.ALWAYS, List.of("create"));
-            add(SECRETS, "", server.secret(), Need.ALWAYS, List.of("get", "update"));
+            addIn(namespace, SECRETS, "", Need.AT_TIMES, List.of("create"));
+            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get", "update"));
         }
         if (!server.service().isEmpty() && !server.conversions().isEmpty()) {
-            add(SLICES, "", "", Need.ALWAYS, List.of("list"));
+            addIn(namespace, SLICES, "", Need.AT_TIMES, List.of("list"));
         }
-        server.conversions()
-                .forEach(conversion -> add(KindRef.of(conversion.hub()), "", "", Need.ALWAYS, List.of("create")));
-        return this;
+        for (Conversion<?, ?> conversion : server.conversions()) {
+            addIn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
+        }
+    }
+
+    /** Adds what an operator that watches only some namespaces needs outside of them. */
+    public void outsideOfWatchedNamespaces(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
+        if (controllers.stream().anyMatch(controller -> !controller.kind().namespaced())) {
+            // the Events about cluster-scoped objects
+            addIn("default", EVENTS, "", Need.AT_TIMES, List.of("create", "patch"));
+        }
+        for (Crd crd : crds) {
+            if (policy == CrdPolicy.APPLY && crd.versions().size() > 1) {
+                addIn("", KindRef.of(crd.kind()), "", Need.MIGRATION, List.of("list", "patch"));
+            }
+        }
     }
 
     /** Adds verbs that are always needed, for the object with this name; with an empty name, for all objects. */
@@ -74,10 +92,15 @@ public final class RequiredPermissions {
         add(kind, "", object, Need.ALWAYS, verbs);
     }
 
-    /** The permissions with this need. */
-    public List<RequiredPermission> of(Need need) {
+    /** Adds verbs that the operator's author has declared. */
+    public void declare(KindRef kind, Need need, List<String> verbs) {
+        add(kind, "", "", need, verbs);
+    }
+
+    /** The permissions with one of these needs. */
+    List<RequiredPermission> of(Need... needs) {
         return all.values().stream()
-                .filter(permission -> permission.need() == need)
+                .filter(permission -> List.of(needs).contains(permission.need()))
                 .toList();
     }
 
@@ -109,7 +132,10 @@ public final class RequiredPermissions {
             // an owner reference with blockOwnerDeletion requires the permission to update the finalizers of the owner
             add(primary, "/finalizers", "", Need.ALWAYS, List.of("update"));
         }
-        controller.owned().forEach(this::addWatched);
+        for (Selection<?, ?> owned : controller.owned()) {
+            addWatched(owned);
+            add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
+        }
         controller.watched().forEach(watched -> addWatched(watched.selection()));
         controller.observations().forEach(observation -> {
             if (DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
@@ -122,16 +148,24 @@ public final class RequiredPermissions {
     private void addWatched(Selection<?, ?> selection) {
         KindRef kind = KindRef.of(selection);
         add(kind, "", selection.fields().getOrDefault("metadata.name", ""), Need.ALWAYS, READ);
-        add(kind, "", "", Need.IF_PLANNED, WRITE);
     }
 
+    /** Adds permissions for the namespaces that the operator watches. */
     private void add(KindRef kind, String subresource, String object, Need need, List<String> verbs) {
-        for (String verb : verbs) {
-            String resource = kind.plural() + subresource;
-            all.merge(
-                    List.of(kind.group(), resource, object, verb),
-                    new RequiredPermission(kind.group(), resource, object, verb, kind.namespaced(), need),
-                    (a, b) -> a.need() == Need.ALWAYS ? a : b);
-        }
+        String namespace = kind.namespaced() ? null : "";
+        verbs.forEach(verb ->
+                add(new RequiredPermission(kind.group(), kind.plural() + subresource, object, verb, namespace, need)));
+    }
+
+    private void addIn(String namespace, KindRef kind, String object, Need need, List<String> verbs) {
+        String place = kind.namespaced() ? namespace : "";
+        verbs.forEach(verb -> add(new RequiredPermission(kind.group(), kind.plural(), object, verb, place, need)));
+    }
+
+    private void add(RequiredPermission one) {
+        all.merge(
+                List.of(one.group(), one.resource(), one.object(), one.verb(), Optional.ofNullable(one.namespace())),
+                one,
+                (a, b) -> a.need().compareTo(b.need()) <= 0 ? a : b);
     }
 }

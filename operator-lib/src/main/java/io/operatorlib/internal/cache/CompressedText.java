@@ -11,8 +11,6 @@ final class CompressedText {
     /** Compressing a shorter text saves less than decompressing it costs. Most custom resources are shorter. */
     private static final int SHORTEST_DEFLATED = 2_048;
 
-    static final CompressedText NOTHING = new CompressedText(new byte[0], 0, false);
-
     private final byte[] bytes;
     private final int length;
     private final boolean deflated;

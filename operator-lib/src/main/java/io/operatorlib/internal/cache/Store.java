@@ -183,7 +183,7 @@ public final class Store {
     private void call(ChangeHandler handler, Change change) {
         try {
             handler.changed(change);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             LOG.error("a handler failed on an object kind={} object={}", kind, change.key(), e);
         }
     }

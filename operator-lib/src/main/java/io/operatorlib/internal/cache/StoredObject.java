@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,9 +66,30 @@ public final class StoredObject {
         }
         try {
             return new StoredObject(json, storage.apply(projection.of(json).toString()), null);
-        } catch (RuntimeException e) {
-            return new StoredObject(json, CompressedText.NOTHING, String.valueOf(e.getMessage()));
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            String problem = e instanceof CodecException ? e.getMessage() : "the projection has failed: " + e;
+            return new StoredObject(json, storage.apply(references(json)), String.valueOf(problem));
         }
+    }
+
+    private static String references(JsonObject json) {
+        JsonObject metadata = only(Json.object(json, "metadata"), "labels", "annotations", "ownerReferences");
+        JsonObject kept = only(json, "spec");
+        if (!metadata.isEmpty()) {
+            kept.add("metadata", metadata);
+        }
+        return kept.isEmpty() ? "" : kept.toString();
+    }
+
+    private static JsonObject only(JsonObject json, String... fields) {
+        var kept = new JsonObject();
+        Stream.of(fields).filter(json::has).forEach(field -> kept.add(field, json.get(field)));
+        return kept;
+    }
+
+    /** The stored content; if the projection failed, the parts of the object that can refer to others. */
+    public JsonObject remains() {
+        return text.size() == 0 ? new JsonObject() : Json.parse(text.text());
     }
 
     public ResourceKey key() {

@@ -5,8 +5,8 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
+import io.operatorlib.internal.leader.LeaseLoop;
 import io.operatorlib.leader.ElectionStatus;
-import io.operatorlib.leader.Elector;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>A waiting replica keeps its caches up to date. A replica whose caches have not synced, or whose workers hang,
  *       is not elected.
+ *   <li>A replica is ready only while it holds the Lease or sees another one hold it, apart from short failures.
  *   <li>The Lease is released after the last worker has ended. The state of one leadership is discarded with its
  *       engine: the next leadership begins with new observations.
  * </ul>
@@ -48,7 +49,7 @@ public final class ElectedEngine implements RunningOperator {
     private static final Duration RELEASE = Duration.ofSeconds(2);
 
     private final Supplier<Engine> engines;
-    private final Elector elector;
+    private final LeaseLoop elector;
     private final ThreadDeaths electorThreads;
     private final Scheduler scheduler;
     private volatile Engine engine;
@@ -63,7 +64,8 @@ public final class ElectedEngine implements RunningOperator {
         this.electorThreads = new ThreadDeaths(scheduler);
         var watched = OperatorEnvironment.of(environment.kubeApi(), electorThreads)
                 .meterRegistry(environment.meterRegistry());
-        this.elector = Elector.start(election, watched, this::work, () -> engine.ready() && engine.healthy());
+        this.elector = new LeaseLoop(election, watched, this::work, () -> engine.ready() && engine.healthy());
+        elector.start();
     }
 
     private void work(Leadership leadership) {
@@ -122,7 +124,7 @@ public final class ElectedEngine implements RunningOperator {
 
     @Override
     public boolean ready() {
-        return engine.ready();
+        return engine.ready() && elector.obstacle().isEmpty();
     }
 
     @Override
@@ -138,6 +140,7 @@ public final class ElectedEngine implements RunningOperator {
     @Override
     public List<String> problems() {
         var problems = new ArrayList<>(engine.problems());
+        elector.obstacle().ifPresent(problems::add);
         if (!elector.healthy()) {
             List<String> deaths = electorThreads.deaths();
             problems.addAll(

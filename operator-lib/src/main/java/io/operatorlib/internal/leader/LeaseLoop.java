@@ -65,6 +65,7 @@ public final class LeaseLoop {
     private final BooleanSupplier eligible;
     private final ElectionMetrics metrics;
     private final Scheduler.Gate gate;
+    private final LeaseAccess access = new LeaseAccess();
 
     private volatile LeaseMachine machine;
     private boolean refused;
@@ -138,6 +139,7 @@ public final class LeaseLoop {
 
     /** Logs a problem once, however often the request is retried. */
     private void failed(String why) {
+        access.failed(why, scheduler.nanoTime());
         if (!why.equals(problem)) {
             LOG.warn("the lease could not be read or written and will be retried lease={} problem=\"{}\"", client, why);
             problem = why;
@@ -196,6 +198,9 @@ public final class LeaseLoop {
         long now = scheduler.nanoTime();
         machine = machine.seen(lease, now);
         seenAt = now;
+        if (!machine.free(now) && !machine.holder().equals(me)) {
+            access.worked();
+        }
         problem = "";
     }
 
@@ -277,6 +282,7 @@ public final class LeaseLoop {
         var attempt = new Attempt(lease, scheduler.nanoTime());
         try {
             machine = machine.written(client.write(lease, renewal()), attempt);
+            access.worked();
             problem = "";
             refused = false;
         } catch (KubeApi.NoReplyException e) {
@@ -290,6 +296,7 @@ public final class LeaseLoop {
             if (!e.conflict() && !e.alreadyExists() && !e.notFound()) {
                 throw e;
             }
+            access.failed(String.valueOf(e.getMessage()), scheduler.nanoTime());
             seen(client.look(look()));
             if (refused) {
                 pause(); // a write that is refused twice in a row is not a lost race: do not retry at once
@@ -389,6 +396,11 @@ public final class LeaseLoop {
                 now.free(seenAt),
                 metrics.transitions(),
                 problem);
+    }
+
+    /** Why this candidate neither gets the Lease nor sees another one hold it; empty if the election works. */
+    public Optional<String> obstacle() {
+        return access.problem(scheduler::nanoTime).map(why -> "cannot hold the Lease " + client + ": " + why);
     }
 
     public boolean healthy() {

@@ -5,9 +5,12 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Names;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The admission webhooks of an operator, and the webhook configurations that they need. Pure.
@@ -29,8 +32,14 @@ public record AdmissionRules(
             "request.operation != 'UPDATE' || has(object.spec) != has(oldObject.spec)"
                     + " || (has(object.spec) && object.spec != oldObject.spec)";
 
+    private static final String CONDITION = "spec-changes";
+    private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+
     public AdmissionRules {
         webhooks = List.copyOf(webhooks);
+        if (!webhooks.isEmpty()) {
+            Names.requireObject("a webhook configuration, which is named after the operator", name);
+        }
         var names = new HashSet<String>();
         for (AdmissionWebhook<?> webhook : webhooks) {
             if (webhook.defaulter().isEmpty() && webhook.validator().isEmpty()) {
@@ -56,9 +65,56 @@ public record AdmissionRules(
         return configuration;
     }
 
+    /**
+     * The wanted configuration, with what others have added to the live one. Platforms such as AKS exempt their namespaces from
+     * all webhooks, and restore their expressions at once.
+     */
+    static JsonObject withAdditions(JsonObject wanted, JsonObject live) {
+        JsonObject merged = wanted.deepCopy();
+        for (JsonObject ours : Json.objects(merged, "webhooks")) {
+            Json.objects(live, "webhooks").stream()
+                    .filter(present -> Json.text(present, "name").equals(Json.text(ours, "name")))
+                    .forEach(present -> keepAdditions(ours, present));
+        }
+        return merged;
+    }
+
+    private static void keepAdditions(JsonObject ours, JsonObject present) {
+        keepItems(
+                ours.getAsJsonObject("namespaceSelector"),
+                Json.object(present, "namespaceSelector"),
+                "matchExpressions",
+                expression -> Json.text(expression, "key").equals(NAMESPACE_NAME)
+                        && Json.text(expression, "operator").equals("In"));
+        keepItems(
+                ours,
+                present,
+                "matchConditions",
+                condition -> Json.text(condition, "name").equals(CONDITION));
+        ours.add("objectSelector", Json.object(present, "objectSelector"));
+        present.entrySet().forEach(field -> ours.asMap().putIfAbsent(field.getKey(), field.getValue()));
+    }
+
+    /** Puts our item of a list in the place of the live one, and keeps the others in their order. */
+    private static void keepItems(JsonObject ours, JsonObject present, String list, Predicate<JsonObject> isOurs) {
+        var wanted = new ArrayDeque<>(Json.objects(ours, list));
+        var items = new JsonArray();
+        for (JsonObject item : Json.objects(present, list)) {
+            if (!isOurs.test(item)) {
+                items.add(item);
+            } else if (!wanted.isEmpty()) {
+                items.add(wanted.remove());
+            }
+        }
+        wanted.forEach(items::add);
+        if (!items.isEmpty()) {
+            ours.add(list, items);
+        }
+    }
+
     private JsonObject entry(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
         var condition = new JsonObject();
-        condition.addProperty("name", "spec-changes");
+        condition.addProperty("name", CONDITION);
         condition.addProperty("expression", SPEC_CHANGES);
         var entry = new JsonObject();
         entry.addProperty("name", phase.nameOf(webhook));
@@ -94,7 +150,7 @@ public record AdmissionRules(
         }
         if (!namespaces.isEmpty()) {
             var named = new JsonObject();
-            named.addProperty("key", "kubernetes.io/metadata.name");
+            named.addProperty("key", NAMESPACE_NAME);
             named.addProperty("operator", "In");
             named.add("values", Json.array(namespaces));
             selector.add("matchExpressions", listOf(named));

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Guarantees.</b> A configuration that is up to date is not written. Neither is one that leads to a Service in another
  * namespace: it belongs to another installation. A phase without webhooks has an empty configuration, which removes the
- * webhooks of an earlier release.
+ * webhooks of an earlier release. Expressions, match conditions and fields that others add to a webhook stay.
  *
  * <p><b>Limits.</b> Two releases with different webhooks overwrite each other's entries until one of them has ended.
  */
@@ -80,14 +80,17 @@ final class AdmissionSync {
                 JsonObject config = clientConfig(phase, bundle);
                 trusted &= live.filter(present -> trusts(present, Json.text(config, "caBundle")))
                         .isPresent();
-                JsonObject wanted = rules.configuration(phase, config);
+                JsonObject wanted = AdmissionRules.withAdditions(
+                        rules.configuration(phase, config), live.orElseGet(JsonObject::new));
                 if (live.isEmpty() || !same(live.get(), wanted)) {
-                    writes.add(() -> write(phase.kind(), key, live.isPresent(), wanted));
+                    writes.add(() -> write(phase.kind(), key, live, wanted));
                 }
             }
             writes.forEach(Runnable::run);
         } catch (ApiException | KubeApi.NoReplyException e) {
-            report(String.valueOf(e.getMessage()));
+            if (!(e instanceof ApiException refused && refused.conflict())) { // another replica was faster
+                report(String.valueOf(e.getMessage()));
+            }
             return false;
         }
         problem = "";
@@ -100,8 +103,10 @@ final class AdmissionSync {
                 .allMatch(entry -> Json.text(entry, "clientConfig", "caBundle").equals(caBundle));
     }
 
-    private void write(KindRef kind, ResourceKey key, boolean exists, JsonObject wanted) {
-        if (exists) {
+    private void write(KindRef kind, ResourceKey key, Optional<JsonObject> live, JsonObject wanted) {
+        if (live.isPresent()) {
+            // an addition since the read must not get lost
+            wanted.getAsJsonObject("metadata").addProperty("resourceVersion", Json.resourceVersion(live.get()));
             client.mergePatch(kind, key, wanted, rules.name()); // replaces the whole list of webhooks
         } else {
             client.apply(kind, key, wanted, rules.name(), true); // unlike a POST, RBAC can limit this to one name

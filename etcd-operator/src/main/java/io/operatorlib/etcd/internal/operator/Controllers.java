@@ -1,17 +1,20 @@
 package io.operatorlib.etcd.internal.operator;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdAct;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
@@ -36,6 +39,14 @@ import io.operatorlib.etcd.internal.security.Users;
 
 /** The controllers of the operator, one for each kind of custom resource. */
 public final class Controllers {
+    /** Volume claims can outlive their cluster, so they are watched rather than owned. */
+    public static final ControllerOptions CLUSTER_OPTIONS =
+            ControllerOptions.of(ClusterSpec.KIND).plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");
+
+    /** A CronJob owns the Jobs that it starts, so all Jobs are watched rather than owned. */
+    public static final ControllerOptions BACKUP_OPTIONS =
+            ControllerOptions.of(BackupSpec.KIND).plansMay(V1Job.class, "create", "delete");
+
     private Controllers() {}
 
     public static Controller<ClusterSpec, ClusterStatus> clusters(Etcd etcd) {

@@ -45,7 +45,8 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
             throw new EtcdException(EtcdException.Reason.NO_QUORUM, "the cluster has not started");
         }
         if (ClusterTls.isPending(seen)) {
-            throw new EtcdException(EtcdException.Reason.NO_ANSWER, ClusterTls.NOT_READ, new ClusterTls.NotReadException());
+            throw new EtcdException(
+                    EtcdException.Reason.NO_ANSWER, ClusterTls.NOT_READ, new ClusterTls.NotReadException());
         }
         var inventory = MemberInventory.of(seen);
         var endpoints = inventory.endpoints();

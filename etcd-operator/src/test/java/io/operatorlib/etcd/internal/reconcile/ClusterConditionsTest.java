@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.ExternalState;
 import io.operatorlib.Outcome;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Reason;

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.EtcdException;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -19,6 +18,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.ClusterVersion;
+import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.ExternalState;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,53 @@ class AdmissionInSimulationTest {
                 server, rules, api, sim.scheduler(), List.of(), Replica::new, ConversionWebhookManager.USUAL);
         sim.pass(Duration.ofSeconds(2));
         return manager;
+    }
+
+    private JsonObject entry(AdmissionPhase phase) {
+        return Json.objects(client.get(phase.kind(), WebsiteAdmission.CONFIGURATION), "webhooks")
+                .get(0);
+    }
+
+    private List<String> versions() {
+        return Stream.of(AdmissionPhase.values())
+                .map(phase -> Json.resourceVersion(client.get(phase.kind(), WebsiteAdmission.CONFIGURATION)))
+                .toList();
+    }
+
+    @Test
+    void whatOthersAddToTheSelectorsStaysAlsoWhenTheWebhooksChange() {
+        var webhooks = List.<AdmissionWebhook<?>>of(WebsiteAdmission.WEBHOOK);
+        var first = start(SERVER, new AdmissionRules(NAME, webhooks, List.of("default"), Map.of()));
+        var foreign = Json.parse("{key: 'control-plane', operator: NotIn, values: ['true']}");
+        var system = Json.parse("{key: 'kubernetes.io/metadata.name', operator: NotIn, values: ['kube-system']}");
+        var condition = Json.parse("{name: 'not-nodes', expression: 'true'}");
+        var objects = Json.parse("{matchExpressions: [" + foreign + "]}");
+        for (AdmissionPhase phase : AdmissionPhase.values()) {
+            JsonObject entry = entry(phase);
+            var expressions = entry.getAsJsonObject("namespaceSelector").getAsJsonArray("matchExpressions");
+            expressions.asList().add(0, foreign);
+            expressions.add(system);
+            entry.getAsJsonArray("matchConditions").add(condition);
+            entry.add("objectSelector", objects);
+            client.mergePatch(
+                    phase.kind(),
+                    WebsiteAdmission.CONFIGURATION,
+                    Json.parse("{webhooks: [" + entry + "]}"),
+                    "enforcer");
+        }
+        List<String> enforced = versions();
+
+        sim.pass(SOON);
+        assertThat(versions()).isEqualTo(enforced);
+
+        first.close();
+        start(SERVER, new AdmissionRules(NAME, webhooks, List.of(), Map.of()));
+        for (AdmissionPhase phase : AdmissionPhase.values()) {
+            assertThat(Json.objects(entry(phase), "namespaceSelector", "matchExpressions"))
+                    .containsExactly(foreign, system);
+            assertThat(Json.objects(entry(phase), "matchConditions")).hasSize(2).contains(condition);
+            assertThat(entry(phase).get("objectSelector")).isEqualTo(objects);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.operatorlib.enginetests.admission.WebsiteAdmission.NAME;
 import static io.operatorlib.enginetests.admission.WebsiteAdmission.SECRET;
 import static io.operatorlib.enginetests.admission.WebsiteAdmission.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -22,6 +23,7 @@ import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.tls.Pem;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionRules;
+import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -66,6 +68,12 @@ class AdmissionOnClustersIT {
             kind: ClusterRoleBinding
             metadata: {name: websites}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: websites}
+            subjects: [{kind: ServiceAccount, namespace: default, name: websites}]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: websites}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: websites}
             subjects: [{kind: ServiceAccount, namespace: default, name: websites}]
             ---
             """;
@@ -203,6 +211,51 @@ class AdmissionOnClustersIT {
         }
     }
 
+    @Test
+    void inOneNamespaceOfARealApiServerWatchingAnother(@TempDir Path folder) throws Exception {
+        try (var real = new KubeApiServerProcess(Programs.kubernetes())) {
+            var client = new KubeClient(real.api());
+            var user = new WebsiteAdmission(real.api());
+            var operator = WebsiteAdmission.operator(ConversionServer.at(
+                                    "https://127.0.0.1:" + freeAddress().getPort(), NAME)
+                            .namespace("own")
+                            .converting(Websites.CONVERSION))
+                    .leaderElection(LeaderElection.lease(NAME).namespace("own"))
+                    .namespaces(List.of("default"))
+                    .withoutHttpServer();
+            install(client, "{apiVersion: v1, kind: Namespace, metadata: {name: own}}");
+            install(client, "{apiVersion: v1, kind: ServiceAccount, metadata: {name: websites}}");
+            install(client, operator.rbacManifests());
+            documents(operator.rbacManifests()).forEach(role -> install(client, binding(role)));
+            var account = asServiceAccount(real, folder);
+            var running = operator.serve(OperatorEnvironment.of(account));
+            try {
+                await("it is ready", () -> running.ready() && user.enforced());
+                user.createKept();
+                await("the finalizer is stored", user::keptHasFinalizer);
+
+                assertThat(running.problems()).isEmpty();
+                for (KindRef kind : List.of(SECRETS, KindRef.assumed("coordination.k8s.io/v1", "Lease"))) {
+                    var limited = new KubeClient(account);
+                    assertThat(limited.find(kind, new ResourceKey("own", NAME))).isPresent();
+                    assertThatThrownBy(() -> limited.find(kind, SECRET)).hasMessageContaining("403");
+                }
+            } finally {
+                boolean unused = running.stop(Duration.ZERO);
+            }
+        }
+    }
+
+    private static String binding(JsonObject role) {
+        return """
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: %1$sBinding
+                metadata: %2$s
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: %1$s, name: %3$s}
+                subjects: [{kind: ServiceAccount, namespace: default, name: websites}]
+                """.formatted(Json.text(role, "kind"), role.get("metadata"), Json.text(role, "metadata", "name"));
+    }
+
     private static boolean opened(TcpProxy balancer, InetSocketAddress front, InetSocketAddress target) {
         try {
             return balancer.open("apiserver", "second", front, target).equals(front);
@@ -267,7 +320,9 @@ class AdmissionOnClustersIT {
         for (JsonObject object : documents(yaml)) {
             client.create(
                     KindRef.assumed(Json.text(object, "apiVersion"), Json.text(object, "kind")),
-                    "default",
+                    Json.text(object, "metadata", "namespace").isEmpty()
+                            ? "default"
+                            : Json.text(object, "metadata", "namespace"),
                     object,
                     "user");
         }

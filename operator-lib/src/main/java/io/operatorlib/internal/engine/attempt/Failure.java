@@ -74,8 +74,10 @@ public record Failure(String step, String reason, String message, Duration atLea
         if (why instanceof ActionRejectedException refused) {
             return new Failure(step, refused.reason(), text(refused));
         }
-        if (why instanceof UndecodableException) {
-            return new Failure(step, "Undecodable", text(why), UPON_CHANGE);
+        if (why instanceof UndecodableException unobserved) {
+            return unobserved.watchFailed()
+                    ? new Failure(step, "WatchFailed", text(why), UPON_CHANGE)
+                    : new Failure(step, "Undecodable", text(why), UPON_CHANGE);
         }
         if (why instanceof IncompleteCrdException) {
             return new Failure(step, "CrdIncomplete", text(why));

@@ -47,7 +47,7 @@ public final class FailureCauses {
                     "Http401",
                     "Http408",
                     "Http429" -> Cause.UNAVAILABLE;
-            case "Undecodable" -> Cause.UNDECODABLE;
+            case "Undecodable", "WatchFailed" -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "NotFound", "Http404", "Conflict", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             default -> unlisted(reason);

@@ -2,9 +2,10 @@ package io.operatorlib.internal.engine.external;
 
 import static io.operatorlib.internal.engine.observe.Polled.AFTER_ACTION;
 import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;
-import io.operatorlib.internal.engine.observe.Polled;
+
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.DelayQueue;
 import io.operatorlib.spi.Scheduler;
@@ -270,7 +271,8 @@ final class ExternalStateTable {
             return;
         }
         if (entry.refreshBy == null) {
-            boolean calm = now - entry.inputChangedAt > 2 * CHANGING_INPUTS.cap().toNanos();
+            boolean calm =
+                    now - entry.inputChangedAt > 2 * CHANGING_INPUTS.cap().toNanos();
             entry.changedInputs = calm ? 1 : entry.changedInputs + 1;
             entry.inputChangedAt = now;
         }
@@ -407,7 +409,8 @@ final class ExternalStateTable {
                     entry.poll = null;
                     entry.ended = now;
                     dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
-                    var unknown = Polled.failed("no answer within " + entry.deadline.toMillis() + " ms", Cause.Type.TIMEOUT);
+                    var unknown =
+                            Polled.failed("no answer within " + entry.deadline.toMillis() + " ms", Cause.Type.TIMEOUT);
                     changed = reported(entry, show(entry, poll, unknown, now)) != Change.NONE;
                 }
                 late.add(new Late(poll, changed));

@@ -5,11 +5,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.operatorlib.Measure;
+import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,7 @@ public final class ResourceGauges<S, T> {
     private final Function<Resource<S, T>, List<Measure>> measures;
     private final MeterRegistry meters;
     private final Map<ResourceKey, Map<Series, Shown>> all = new HashMap<>();
+    private final Map<ResourceKey, Plan.Note> warnings = new ConcurrentHashMap<>();
 
     public ResourceGauges(Function<Resource<S, T>, List<Measure>> measures, MeterRegistry meters) {
         this.measures = measures;
@@ -39,15 +43,27 @@ public final class ResourceGauges<S, T> {
 
     private record Shown(Gauge gauge, AtomicDouble value) {}
 
-    /** Replaces the gauges of a resource by its current values. */
+    /**
+     * Replaces the gauges of a resource by its current values. If these cannot be computed, it has none, and a Warning Event
+     * is due. Its plan is carried out all the same: metrics must not stop a resource.
+     */
     public void show(Resource<S, T> resource) {
-        List<Measure> now;
         try {
-            now = measures.apply(resource);
-        } catch (RuntimeException e) {
+            show(resource, List.copyOf(measures.apply(resource)));
+            warnings.remove(resource.key());
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             LOG.warn("the gauges of a resource could not be computed object={}", resource.key(), e);
-            return;
+            forget(resource.key());
+            warnings.put(resource.key(), new Plan.Note(true, "GaugesFailed", "the gauges cannot be computed: " + e));
         }
+    }
+
+    /** The Event about the last {@link #show} of a resource; empty unless that has failed. */
+    public Optional<Plan.Note> warning(ResourceKey key) {
+        return Optional.ofNullable(warnings.get(key));
+    }
+
+    private void show(Resource<S, T> resource, List<Measure> now) {
         synchronized (all) {
             var before = all.remove(resource.key());
             var after = new HashMap<Series, Shown>();
@@ -78,6 +94,7 @@ public final class ResourceGauges<S, T> {
 
     /** Removes the gauges of a resource that no longer exists. */
     public void forget(ResourceKey key) {
+        warnings.remove(key);
         synchronized (all) {
             var shown = all.remove(key);
             if (shown != null) {

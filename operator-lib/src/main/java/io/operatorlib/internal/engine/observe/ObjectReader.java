@@ -11,6 +11,7 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -64,7 +65,8 @@ record ObjectReader(Codec codec) {
     <C extends KubernetesObject, V> Projection projection(Selection<C, V> selection) {
         return whole(selection)
                 ? Projection.whole()
-                : json -> codec.encode(selection.projection().apply(ObjectCodec.decode(codec, selection, json)));
+                : json -> codec.encode(Objects.requireNonNull(
+                        selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
     }
 
     static boolean whole(Selection<?, ?> selection) {

@@ -117,11 +117,10 @@ public final class Observer<S, T> {
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());
         controller.owned().forEach(selection -> addOwned(builder, selection, stored.uid()));
-        watched.forEach(objects -> addWatched(builder, objects, resource));
+        watched.forEach(objects -> addWatched(builder, objects, resource, stored));
         controller
                 .observations()
-                .forEach(observed ->
-                        addExternalState(builder, observed.type(), states.of(stored, observed.type())));
+                .forEach(observed -> addExternalState(builder, observed.type(), states.of(stored, observed.type())));
         return builder.build();
     }
 
@@ -155,9 +154,12 @@ public final class Observer<S, T> {
     }
 
     private <C extends KubernetesObject, V> void addWatched(
-            Observed.Builder<S, T> builder, WatchedObjects<S, T, C, V> objects, Resource<S, T> resource) {
+            Observed.Builder<S, T> builder,
+            WatchedObjects<S, T, C, V> objects,
+            Resource<S, T> resource,
+            StoredObject stored) {
         Selection<C, V> selection = objects.selection();
-        List<V> concerning = objects.of(resource);
+        List<V> concerning = objects.of(resource, stored);
         wholeKind(selection)
                 .ifPresentOrElse(
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),
@@ -176,13 +178,8 @@ public final class Observer<S, T> {
     }
 
     private <C extends KubernetesObject, V> WatchedObjects<S, T, C, V> watching(Controller.Watched<S, T, C, V> each) {
-        return new WatchedObjects<>(each, reader, caches, this::resources);
-    }
-
-    private List<Resource<S, T>> resources() {
-        return caches.of(primary()).all().stream()
-                .flatMap(stored -> readable(stored).stream())
-                .toList();
+        return new WatchedObjects<>(
+                each, reader, caches, () -> caches.of(primary()).all(), this::readable);
     }
 
     // a resource that cannot be decoded is reported by its own reconcile
@@ -195,8 +192,7 @@ public final class Observer<S, T> {
     }
 
     @SuppressWarnings("unchecked") // the controller's methods keep the class and the source of one type
-    private static <S, T, E> void addExternalState(
-            Observed.Builder<S, T> builder, Class<E> type, Polled polled) {
+    private static <S, T, E> void addExternalState(Observed.Builder<S, T> builder, Class<E> type, Polled polled) {
         var state = (ExternalState<E>) polled.state();
         ExternalState.Cause cause = polled.cause();
         if (cause == null) {

@@ -1,22 +1,22 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.ExternalState.Cause.Type;
 import com.google.gson.JsonObject;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
-import java.util.Optional;
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.ReferenceSource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectCodec;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The objects of one kind that resources name. They are read one by one, because watching all objects of the kind may need much
@@ -33,7 +33,7 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
 
     /** Reads the objects that a resource names. */
     Polled read(Observed<S, T> seen, KubeClient client, Codec codec) throws InterruptedException {
-        var failure = new AtomicReference<>(Type.SOURCE_FAILED); // what an exception means after the last request
+        var failure = new AtomicReference<>(Cause.Type.SOURCE_FAILED); // what an exception means after the last request
         try {
             return Polled.answer(source.read(seen, name -> {
                 Optional<JsonObject> found =
@@ -47,14 +47,14 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
         }
     }
 
-    private Optional<JsonObject> find(KubeClient client, ResourceKey key, AtomicReference<Type> failure) {
-        failure.set(Type.REQUEST_FAILED);
+    private Optional<JsonObject> find(KubeClient client, ResourceKey key, AtomicReference<Cause.Type> failure) {
+        failure.set(Cause.Type.REQUEST_FAILED);
         try {
             Optional<JsonObject> found = client.find(kind(), key);
-            failure.set(found.isEmpty() ? Type.NOT_FOUND : Type.SOURCE_FAILED);
+            failure.set(found.isEmpty() ? Cause.Type.NOT_FOUND : Cause.Type.SOURCE_FAILED);
             return found;
         } catch (ApiException e) {
-            failure.set(e.code() == 403 ? Type.FORBIDDEN : Type.REQUEST_FAILED);
+            failure.set(e.code() == 403 ? Cause.Type.FORBIDDEN : Cause.Type.REQUEST_FAILED);
             throw e;
         }
     }

@@ -2,11 +2,38 @@ package io.operatorlib.internal.engine.observe;
 
 import io.operatorlib.internal.json.CodecException;
 
-/** Thrown if an observed object does not fit its type. The message names the object and the field. */
+/**
+ * Thrown if there is no observation, because an object does not fit its type or a function of the controller fails on it. The
+ * message names the object.
+ */
 public final class UndecodableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final String subject;
+    private final boolean watchFailed;
+
     UndecodableException(String object, CodecException why) {
-        super(object + " cannot be decoded: " + why.getMessage(), why);
+        this(object + " cannot be decoded: ", String.valueOf(why.getMessage()), why, false);
+    }
+
+    /** @param function the argument of {@code watches} that has thrown */
+    UndecodableException(String object, String function, Throwable why) {
+        this("the " + function + " of watches(...) has failed on " + object + ": ", why.toString(), why, true);
+    }
+
+    private UndecodableException(String subject, String detail, Throwable why, boolean watchFailed) {
+        super(subject + detail, why);
+        this.subject = subject;
+        this.watchFailed = watchFailed;
+    }
+
+    /** The beginning of the message, which is the same for each such failure of the object. */
+    String subject() {
+        return subject;
+    }
+
+    /** Tells whether the object could be read, and a predicate or mapper has failed on it. */
+    public boolean watchFailed() {
+        return watchFailed;
     }
 }

@@ -8,11 +8,18 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
-import java.util.HashSet;
+import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +29,12 @@ import org.slf4j.LoggerFactory;
 /**
  * The objects of one type that a controller watches, and which resources they concern.
  *
- * <p><b>Guarantees.</b> An object that cannot be decoded is named in the log. It affects only the resources that it
- * concerned when it could last be decoded: their reconciles fail and name it, because the object is not absent.
+ * <p><b>Guarantees.</b> A predicate that throws fails the observation of that resource. An object that cannot be decoded,
+ * projected or mapped is named in the log, and is not absent: it fails the observations of the resources that its last
+ * readable version concerns, and of those that {@link UnreadableObject} finds. All other resources follow their objects.
  *
- * <p><b>Limits.</b> For an object that could never be decoded it is unknown which resources it concerns.
+ * <p><b>Limits.</b> If no process has ever read an object, and neither names nor labels connect it with a resource, that
+ * resource does not learn of it.
  */
 public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
@@ -33,25 +42,30 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
     private final Controller.Watched<S, T, C, V> watched;
     private final ObjectReader reader;
     private final Caches caches;
-    private final Supplier<List<Resource<S, T>>> resources;
-    // with a mapper: all objects; otherwise only those that cannot be decoded
-    private final WatchMappings concerned = new WatchMappings();
-    private final Set<ResourceKey> unreadable = new HashSet<>();
+    private final Supplier<List<StoredObject>> resources;
+    private final Function<StoredObject, Optional<Resource<S, T>>> decoded;
+
+    private final WatchMappings mappings = new WatchMappings(); // with a mapper
+    private final Map<ResourceKey, StoredObject> lastReadable = new ConcurrentHashMap<>(); // with a predicate
+    private final Map<ResourceKey, UnreadableObject> unreadable = new ConcurrentSkipListMap<>();
 
     /**
      * Watched objects of one type.
      *
-     * @param resources gives all resources that can be decoded
+     * @param resources gives all resources
+     * @param decoded decodes a resource, if that is possible
      */
     WatchedObjects(
             Controller.Watched<S, T, C, V> watched,
             ObjectReader reader,
             Caches caches,
-            Supplier<List<Resource<S, T>>> resources) {
+            Supplier<List<StoredObject>> resources,
+            Function<StoredObject, Optional<Resource<S, T>>> decoded) {
         this.watched = watched;
         this.reader = reader;
         this.caches = caches;
         this.resources = resources;
+        this.decoded = decoded;
     }
 
     Selection<C, V> selection() {
@@ -67,85 +81,164 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
         return reader.projection(watched.selection());
     }
 
-    /** The number of objects that cannot be decoded. */
+    /** The number of objects that cannot be decoded, projected or mapped. */
     int unreadable() {
-        synchronized (unreadable) {
-            return unreadable.size();
-        }
+        return unreadable.size();
+    }
+
+    private boolean mapped() {
+        return watched.relation() instanceof Controller.Relation.Mapper;
     }
 
     /**
      * The objects that concern a resource, ordered by key.
      *
-     * @throws UndecodableException if one of them cannot be decoded
+     * @throws UndecodableException if one of them cannot be read, or the predicate throws
      */
-    List<V> of(Resource<S, T> resource) {
+    List<V> of(Resource<S, T> resource, StoredObject stored) {
         Caches.KindCache cache = caches.of(selector());
-        List<V> known = concerned.of(resource.key()).stream()
-                .flatMap(key -> cache.get(key).stream())
-                .map(stored -> reader.object(watched.selection(), stored))
-                .toList();
-        return watched.relation() instanceof Controller.Relation.Mapper
-                ? known
-                : cache.all().stream()
-                        .flatMap(stored -> readable(stored).stream())
-                        .filter(object -> concerns(resource, object))
-                        .toList();
+        var found = new ArrayList<V>();
+        var doubtful = new ArrayList<UnreadableObject>();
+        if (mapped()) {
+            for (ResourceKey key : mappings.of(resource.key())) {
+                cache.get(key).ifPresent(object -> found.add(read(object)));
+            }
+            doubtful.addAll(unreadable.values());
+        } else {
+            for (StoredObject object : cache.all()) {
+                readOrNote(object, doubtful)
+                        .filter(value -> test(resource, value, object.key()))
+                        .ifPresent(found::add);
+            }
+        }
+        for (UnreadableObject object : doubtful) {
+            if (concerns(object, resource, stored, found.isEmpty())) {
+                throw object.problem();
+            }
+        }
+        return found;
+    }
+
+    private V read(StoredObject object) {
+        UnreadableObject known = unreadable.get(object.key());
+        if (known != null && known.stored() == object) {
+            throw known.problem();
+        }
+        return reader.object(watched.selection(), object);
+    }
+
+    private Optional<V> readOrNote(StoredObject object, List<UnreadableObject> notes) {
+        try {
+            return Optional.of(read(object));
+        } catch (UndecodableException e) {
+            UnreadableObject known = unreadable.get(object.key());
+            notes.add(known != null && known.stored() == object ? known : new UnreadableObject(object, e, mapped()));
+            return Optional.empty();
+        }
+    }
+
+    /** @param wanting whether the resource would otherwise see no object at all */
+    private boolean concerns(UnreadableObject object, Resource<S, T> resource, StoredObject stored, boolean wanting) {
+        ResourceKey key = object.stored().key();
+        if (readable(lastReadable.get(key))
+                .filter(last -> mayConcern(resource, last, key))
+                .isPresent()) {
+            return true;
+        }
+        Sign sign = object.concerns(stored);
+        return sign == Sign.STRONG || (wanting && (sign == Sign.WEAK || isForAll(object, stored.key())));
+    }
+
+    /**
+     * An object that passes the controller's selector is meant for some resource. If no resource is connected with it, it is
+     * taken to be meant for all in its namespace, or for all others if there are none.
+     */
+    private boolean isForAll(UnreadableObject object, ResourceKey resource) {
+        if (mapped() || !selects() || lastReadable.containsKey(object.stored().key())) {
+            return false;
+        }
+        List<StoredObject> all = resources.get();
+        return (object.isBeside(resource) || all.stream().noneMatch(other -> object.isBeside(other.key())))
+                && all.stream().noneMatch(other -> object.refersTo(other) != Sign.NONE);
+    }
+
+    private boolean selects() {
+        return !selection().labels().isEmpty() || selection().fields().containsKey("metadata.name");
     }
 
     /** The resources that an object concerned before a change, or concerns after it. */
     public Set<ResourceKey> changed(Change change) {
         ResourceKey key = change.key();
-        Optional<V> after;
+        StoredObject after = change.after();
+        var affected = new TreeSet<>(mappings.last(key));
+        var versions = new ArrayList<V>();
+        readable(lastReadable.get(key)).ifPresent(versions::add);
+        UnreadableObject before;
         try {
-            after = Optional.ofNullable(change.after()).map(stored -> reader.object(watched.selection(), stored));
-            note(key, false);
+            Optional<V> value = Optional.ofNullable(after).map(this::read);
+            affected.addAll(
+                    mappings.changed(key, value.map(object -> map(object, key)).orElse(Set.of())));
+            if (after == null) {
+                lastReadable.remove(key);
+            } else if (!mapped()) {
+                lastReadable.put(key, after);
+                value.ifPresent(versions::add);
+            }
+            before = unreadable.remove(key);
         } catch (UndecodableException e) {
             LOG.error("a watched object cannot be decoded problem=\"{}\"", e.getMessage());
-            note(key, true);
-            return lastConcerned(change);
+            before = unreadable.put(key, new UnreadableObject(Objects.requireNonNull(after), e, mapped()));
         }
-        if (watched.relation() instanceof Controller.Relation.Mapper<S, T, V> mapper) {
-            return concerned.changed(key, after.map(mapper.keys()).orElse(Set.of()));
+        var doubtful =
+                Stream.of(before, unreadable.get(key)).filter(Objects::nonNull).toList();
+        if (!versions.isEmpty() || !doubtful.isEmpty()) {
+            resources.get().stream()
+                    .filter(resource -> isAffected(resource, key, versions, doubtful))
+                    .forEach(resource -> affected.add(resource.key()));
         }
-        var affected = new TreeSet<>(tested(change.before(), after));
-        affected.addAll(concerned.changed(key, Set.of()));
         return affected;
     }
 
-    /** The resources that an object concerned when it could last be decoded. */
-    private Set<ResourceKey> lastConcerned(Change change) {
-        var known = new TreeSet<>(concerned.last(change.key()));
-        if (watched.relation() instanceof Controller.Relation.Concerns) {
-            known.addAll(tested(change.before(), Optional.empty()));
+    private boolean isAffected(
+            StoredObject stored, ResourceKey key, List<V> versions, List<UnreadableObject> doubtful) {
+        if (doubtful.stream().anyMatch(object -> (selects() && !mapped()) || object.concerns(stored) != Sign.NONE)) {
+            return true;
         }
-        return concerned.changed(change.key(), known);
+        return !versions.isEmpty()
+                && decoded.apply(stored)
+                        .filter(resource -> versions.stream().anyMatch(version -> mayConcern(resource, version, key)))
+                        .isPresent();
     }
 
-    private void note(ResourceKey object, boolean broken) {
-        synchronized (unreadable) {
-            if (broken) {
-                unreadable.add(object);
-            } else {
-                unreadable.remove(object);
-            }
+    private Set<ResourceKey> map(V object, ResourceKey key) {
+        try {
+            return watched.relation() instanceof Controller.Relation.Mapper<S, T, V> mapper
+                    ? Set.copyOf(Objects.requireNonNull(mapper.keys().apply(object), "it returned null"))
+                    : Set.of();
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            throw new UndecodableException(title(key), "mapper", e);
         }
     }
 
-    private Set<ResourceKey> tested(@Nullable StoredObject before, Optional<V> after) {
-        var states = Stream.concat(readable(before).stream(), after.stream()).toList();
-        var keys = new TreeSet<ResourceKey>();
-        for (Resource<S, T> resource : states.isEmpty() ? List.<Resource<S, T>>of() : resources.get()) {
-            if (states.stream().anyMatch(state -> concerns(resource, state))) {
-                keys.add(resource.key());
-            }
+    private boolean test(Resource<S, T> resource, V object, ResourceKey key) {
+        try {
+            return watched.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
+                    && concerns.test().test(resource, object);
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            throw new UndecodableException(title(key), "predicate", e);
         }
-        return keys;
     }
 
-    private boolean concerns(Resource<S, T> resource, V object) {
-        return watched.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
-                && concerns.test().test(resource, object);
+    private boolean mayConcern(Resource<S, T> resource, V object, ResourceKey key) {
+        try {
+            return test(resource, object, key);
+        } catch (UndecodableException e) {
+            return true; // its observation fails in the same way, and reports that
+        }
+    }
+
+    private String title(ResourceKey key) {
+        return KindRef.of(selection()).kind() + " " + key;
     }
 
     private Optional<V> readable(@Nullable StoredObject stored) {

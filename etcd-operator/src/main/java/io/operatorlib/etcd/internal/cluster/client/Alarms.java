@@ -1,16 +1,16 @@
 package io.operatorlib.etcd.internal.cluster.client;
 
-import java.util.stream.Collectors;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Set;
-import io.operatorlib.etcd.Membership;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.Channel;
+import io.operatorlib.etcd.Membership;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The alarms of a cluster. A snapshot has those of its members, which later belong to members that do not exist. */
 public final class Alarms {

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -12,6 +11,7 @@ import io.operatorlib.etcd.Move;
 import io.operatorlib.etcd.Planner;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -174,7 +174,8 @@ public final class ServingCluster {
 
     /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
     private boolean isCorrupt() {
-        return membership.members().stream().anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
+        return membership.members().stream()
+                .anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
     }
 
     private String reportedErrors() {

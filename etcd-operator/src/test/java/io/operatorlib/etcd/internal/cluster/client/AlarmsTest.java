@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class AlarmsTest {
     private static Set<Alarms.Type> of(String... errors) {
-        return Alarms.of(new Membership.Member(1, "a", "", true, false, new Membership.Serving("3.6.1", List.of(errors))));
+        return Alarms.of(
+                new Membership.Member(1, "a", "", true, false, new Membership.Serving("3.6.1", List.of(errors))));
     }
 
     @Test

@@ -3,18 +3,29 @@ package io.operatorlib.enginetests.engine.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +39,7 @@ import org.yaml.snakeyaml.Yaml;
 /** The roles that an operator's wiring gives, and the check that it has them. */
 class AccessTest {
     private static final Caller GREETER = Caller.user("greeter");
-    private static final String ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
-    private static final String BINDINGS = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
+    private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
 
     private static final Controller<GreetingSpec, GreetingStatus> CONTROLLER = Controller.of(World.GREETING)
             .owns(V1ConfigMap.class)
@@ -60,11 +70,14 @@ class AccessTest {
     private static void grant(World world, String roles) {
         for (Object role : new Yaml().loadAll(roles)) {
             String name = String.valueOf(metadata(role).get("name"));
-            world.post(ROLES, new Gson().toJson(role));
+            Object namespace = metadata(role).get("namespace");
+            String path = RBAC + (namespace == null ? "/cluster" : "/namespaces/" + namespace + "/");
+            world.post(path + "roles", new Gson().toJson(role));
             world.post(
-                    BINDINGS,
+                    path + "rolebindings",
                     "{'metadata':{'name':'" + name + "'},'roleRef':{'apiGroup':'rbac.authorization.k8s.io',"
-                            + "'kind':'ClusterRole','name':'" + name + "'},'subjects':[{'kind':'User','name':'greeter',"
+                            + "'kind':'" + ((Map<?, ?>) role).get("kind") + "','name':'" + name
+                            + "'},'subjects':[{'kind':'User','name':'greeter',"
                             + "'apiGroup':'rbac.authorization.k8s.io'}]}");
         }
     }
@@ -112,6 +125,112 @@ class AccessTest {
             grant(world, OPERATOR.rbacManifests());
             world.sim.pass(Duration.ofMinutes(1));
             assertThat(checks.get(0).missing()).isEmpty();
+        }
+    }
+
+    /** What the printed roles allow, for example {@code create leases in own}. */
+    private static List<String> grants(Operator operator) {
+        var grants = new ArrayList<String>();
+        for (Object document : new Yaml().loadAll(operator.rbacManifests())) {
+            JsonObject role = new Gson().toJsonTree(document).getAsJsonObject();
+            String namespace = Json.text(role, "metadata", "namespace");
+            for (JsonObject rule : Json.objects(role, "rules")) {
+                for (JsonElement resource : Json.list(rule, "resources")) {
+                    Json.list(rule, "verbs")
+                            .forEach(verb -> grants.add(verb.getAsString() + " " + resource.getAsString()
+                                    + (namespace.isEmpty() ? "" : " in " + namespace)));
+                }
+            }
+        }
+        return grants;
+    }
+
+    @Test
+    void theLeaseAndTheWebhookServerNeedPermissionsInTheirOwnNamespacesOnly() {
+        var operator = Operator.named("websites")
+                .leaderElection(LeaderElection.lease("websites").namespace("locks"))
+                .conversionWebhook(ConversionServer.behindService("websites")
+                        .namespace("own")
+                        .converting(Websites.CONVERSION));
+
+        for (List<String> watched : List.of(List.<String>of(), List.of("a"), List.of("a", "own"))) {
+            assertThat(grants(operator.namespaces(watched)))
+                    .filteredOn(grant -> !grant.contains("events"))
+                    .containsExactlyInAnyOrder(
+                            "create leases in locks",
+                            "get leases in locks",
+                            "update leases in locks",
+                            "watch leases in locks",
+                            "create secrets in own",
+                            "get secrets in own",
+                            "update secrets in own",
+                            "list endpointslices in own",
+                            "create websites in own");
+        }
+    }
+
+    @Test
+    void anAssumedNamespaceIsMentioned() {
+        var lease = LeaderElection.lease("greeter");
+
+        assertThat(OPERATOR.leaderElection(lease).rbacManifests()).contains("set POD_NAMESPACE");
+        assertThat(OPERATOR.leaderElection(lease.namespace("own")).rbacManifests())
+                .doesNotContain("POD_NAMESPACE");
+    }
+
+    @Test
+    void aKindThatIsOnlyWatchedIsNotWrittenUnlessThatIsDeclared() {
+        assertThat(grants(OPERATOR))
+                .filteredOn(grant -> grant.contains("secrets"))
+                .containsExactly("get secrets", "list secrets", "watch secrets");
+        assertThat(grants(OPERATOR.options(ControllerOptions.of(World.GREETING).plansMay(V1Secret.class, "patch"))))
+                .contains("patch secrets")
+                .doesNotContain("delete secrets");
+    }
+
+    @Test
+    void bindAndEscalateAreExplainedButNotGranted() {
+        var operator = Operator.named("greeter").controller(CONTROLLER.owns(V1RoleBinding.class));
+
+        assertThat(operator.rbacManifests()).contains("\"bind\"", "\"escalate\"");
+        assertThat(grants(operator)).noneMatch(grant -> grant.startsWith("bind") || grant.startsWith("escalate"));
+        assertThat(OPERATOR.rbacManifests()).doesNotContain("escalate");
+    }
+
+    @Test
+    void migrationAndEventsAboutClusterScopedResourcesReachBeyondTheWatchedNamespaces() {
+        var operator = Operator.named("greeter")
+                .namespaces(List.of("a"))
+                .crd(Crd.hub(Websites.V2).spoke(CrdVersion.of(Websites.V1)))
+                .controller(Controller.of(World.GREETING.clusterScoped()).reconcile(seen -> Plan.withoutStatus()));
+
+        assertThat(grants(operator)).contains("list websites", "patch websites", "create events in default");
+        assertThat(operator.rbacManifests()).contains("name: greeter-migration");
+    }
+
+    @Test
+    void theCheckAsksInTheNamespaceOfTheLeaseAndOutlastsABusyServer() {
+        try (var world = new World()) {
+            var running = new ArrayList<RunningOperator>();
+            grant(world, OPERATOR.rbacManifests());
+            world.post("/api/v1/namespaces", "{'metadata':{'name':'own'}}");
+            var operator = OPERATOR.leaderElection(
+                            LeaderElection.lease("greeter").namespace("own"))
+                    .withoutHttpServer();
+            world.sim.operator(
+                    () -> world.server.as(GREETER), ports -> running.add(operator.serve(ports.environment())));
+            world.sim.pass(Duration.ofMinutes(1));
+            assertThat(running.get(0).problems())
+                    .contains("permission is missing: update leases.coordination.k8s.io greeter in own");
+
+            var busy = ApiFault.Refuse.tooManyRequests(Duration.ZERO);
+            world.sim.begin(busy);
+            world.sim.pass(Duration.ofSeconds(20));
+            world.sim.end(busy);
+            grant(world, operator.rbacManifests().split("---\n", -1)[1]);
+
+            world.sim.pass(Duration.ofMinutes(1));
+            world.sim.eventually(World.SOON, "it is ready", running.get(0)::ready);
         }
     }
 

@@ -15,6 +15,8 @@ import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is measured of resources is shown as gauges. */
 class GaugesTest {
@@ -25,6 +27,9 @@ class GaugesTest {
         String text = String.valueOf(greeting.spec().text());
         if (text.equals("broken")) {
             throw new IllegalStateException("cannot be measured");
+        }
+        if (text.equals("error")) {
+            throw new AssertionError("cannot be measured");
         }
         measures.add(Measure.of("greeting.length", text.length()));
         measures.add(Measure.of("greeting.loud", true).tag("voice", text.endsWith("!") ? "loud" : "low"));
@@ -78,6 +83,26 @@ class GaugesTest {
                     "it has its status",
                     () -> world.greeting("one").orElseThrow().has("status"));
             assertThat(length("one")).isEqualTo(-1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"broken", "error"})
+    void aFailureIsReportedInAnEventAndLeavesNoOutdatedValue(String text) {
+        try (var world = new World()) {
+            start(world);
+            world.greet("one", "hi");
+            world.greet("two", "hello");
+            world.settle("one");
+
+            world.patchGreeting("one", "{'spec':{'text':'" + text + "'}}");
+            world.settle("one");
+
+            assertThat(List.of(length("one"), length("two"))).containsExactly(-1.0, 5.0);
+            assertThat(world.items("/apis/events.k8s.io/v1/namespaces/default/events"))
+                    .singleElement()
+                    .asString()
+                    .contains("GaugesFailed", "cannot be measured", "Warning");
         }
     }
 }

@@ -7,7 +7,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
-import io.operatorlib.ExternalState.Cause.Type;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World;
@@ -77,7 +76,7 @@ class UnknownCausesTest {
         assertThat(later()).isEmpty();
 
         assertThat(causes.stream().flatMap(Optional::stream).map(Cause::type).distinct())
-                .containsExactly(Type.NOT_POLLED, Type.ACTION_RAN, Type.SPEC_CHANGED);
+                .containsExactly(Cause.Type.NOT_POLLED, Cause.Type.ACTION_RAN, Cause.Type.SPEC_CHANGED);
     }
 
     @Test
@@ -85,13 +84,13 @@ class UnknownCausesTest {
         startPolling();
 
         source = () -> slowly(60);
-        assertThat(later()).contains(Cause.of(Type.TIMEOUT));
+        assertThat(later()).contains(Cause.of(Cause.Type.TIMEOUT));
 
         var refused = new ConnectException("no answer within 5000 ms");
         source = () -> {
             throw new UncheckedIOException("no answer within 5000 ms", refused);
         };
-        assertThat(later().map(Cause::type)).contains(Type.SOURCE_FAILED);
+        assertThat(later().map(Cause::type)).contains(Cause.Type.SOURCE_FAILED);
         assertThat(later().flatMap(cause -> cause.thrown(IOException.class))).containsSame(refused);
 
         source = () -> {
@@ -124,15 +123,16 @@ class UnknownCausesTest {
                         V1Secret.class,
                         Answer.class,
                         (seen, secrets) -> withoutKey(secrets.apply("login").orElseThrow())));
-        assertThat(later().map(Cause::type)).contains(Type.NOT_FOUND);
+        assertThat(later().map(Cause::type)).contains(Cause.Type.NOT_FOUND);
 
         world.post("/api/v1/namespaces/default/secrets", "{'metadata':{'name':'login'}}");
-        assertThat(later().map(Cause::type)).contains(Type.SOURCE_FAILED);
+        assertThat(later().map(Cause::type)).contains(Cause.Type.SOURCE_FAILED);
 
         for (int code : new int[] {403, 500}) {
             var refusal = new ApiFault.Refuse(request -> request.path().contains("secrets"), code, "No", Duration.ZERO);
             world.sim.begin(refusal);
-            assertThat(later().map(Cause::type)).contains(code == 403 ? Type.FORBIDDEN : Type.REQUEST_FAILED);
+            assertThat(later().map(Cause::type))
+                    .contains(code == 403 ? Cause.Type.FORBIDDEN : Cause.Type.REQUEST_FAILED);
             world.sim.end(refusal);
         }
     }
@@ -144,12 +144,12 @@ class UnknownCausesTest {
     @Test
     void aUnitTestGivesACauseOrGetsTheUsualOne() {
         var builder = Observed.of(World.GREETING, "default", "hello", new GreetingSpec("a", List.of()));
-        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Type.NOT_POLLED));
+        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Cause.Type.NOT_POLLED));
 
-        builder.externalState(Answer.class, ExternalState.unknown("slow"), Cause.of(Type.TIMEOUT));
-        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Type.TIMEOUT));
+        builder.externalState(Answer.class, ExternalState.unknown("slow"), Cause.of(Cause.Type.TIMEOUT));
+        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Cause.Type.TIMEOUT));
 
         builder.externalState(Answer.class, ExternalState.unknown("down"));
-        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Type.SOURCE_FAILED));
+        assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Cause.Type.SOURCE_FAILED));
     }
 }

@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.write;
 
+import io.operatorlib.internal.engine.fields.ReplacedValues;
+
+import io.operatorlib.internal.kube.BuiltInKinds;
+
 import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -16,7 +20,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Flow.</b> For an object that exists: compare → check its {@link Owners} → hold back an object that is {@linkplain
  * UnstableObjects another one in each plan} → {@linkplain FieldTakeover take over the fields} that the apply must remove →
- * apply → take over from {@linkplain FieldManagers former field managers}.
+ * {@linkplain ReplacedValues replace} what it cannot → apply → take over from {@linkplain FieldManagers former field managers}.
  *
  * <p><b>Guarantees.</b> The request has a precondition, so it reaches only the object that was checked: none if none existed,
  * and otherwise the one with that UID. An adoption, and an apply for a resource that is being deleted, require the
@@ -28,6 +32,8 @@ final class Applier {
      * the object, and no object has this one: it is that of an empty etcd.
      */
     private static final String NO_VERSION = "1";
+
+    private static final int UNPROCESSABLE = 422;
 
     private final Writer writer;
     private final Owners owners;
@@ -54,7 +60,7 @@ final class Applier {
         }
         owners.check(desired, live, resource);
         writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), () -> {
-            JsonObject checked = takeOverFields(attempt, desired, live, resource);
+            JsonObject checked = prepare(attempt, desired, live, resource);
             boolean adopts = Owners.include(desired.json(), resource.uid()) && !Owners.include(live, resource.uid());
             JsonObject guarded = adopts || resource.deleting()
                     ? desired.requiring("resourceVersion", Json.resourceVersion(checked))
@@ -74,26 +80,42 @@ final class Applier {
         return result;
     }
 
-    /** Returns the object in the version that the apply will meet. */
-    private JsonObject takeOverFields(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
+    /** Makes the changes without which the apply would leave something behind, and returns the object after them. */
+    private JsonObject prepare(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         var takeover = new FieldTakeover(
                 desired.json(), writer.applier(), writer.managers().operator(), whole(desired, live, resource));
-        if (!takeover.mayBeNeeded(live)) {
+        if (!takeover.mayBeNeeded(live) && replacement(desired, live).isEmpty()) {
             return live;
         }
         ObjectRef target = desired.target();
         JsonObject current = writer.find(target, Json.uid(live))
                 .orElseThrow(() -> stale(attempt, target, target + " no longer exists"));
         owners.check(desired, current, resource);
-        return takeover.managedFields(current)
-                .map(entries -> {
-                    var meta = new JsonObject();
-                    meta.addProperty("resourceVersion", Json.resourceVersion(current));
-                    meta.add("managedFields", entries);
-                    JsonObject patch = Json.with(new JsonObject(), "metadata", meta);
-                    return unlessStale(attempt, target, () -> writer.mergePatch(attempt, target, patch));
-                })
+        JsonObject taken = takeover.managedFields(current)
+                .map(entries -> patch(attempt, target, current, new JsonObject(), Json.with(new JsonObject(), "managedFields", entries)))
                 .orElse(current);
+        JsonObject replacement = replacement(desired, taken);
+        try {
+            return replacement.isEmpty() ? taken : patch(attempt, target, taken, replacement, new JsonObject());
+        } catch (ApiException e) {
+            if (e.code() != UNPROCESSABLE) {
+                throw e;
+            }
+            return taken; // the value is valid only together with the other changes of the apply
+        }
+    }
+
+    private JsonObject replacement(DesiredObject desired, JsonObject live) {
+        return BuiltInKinds.known(desired.target().kind()).isPresent()
+                ? new JsonObject()
+                : ReplacedValues.patch(live, desired.json(), writer.applier());
+    }
+
+    /** Patches an object in the version that was read. */
+    private JsonObject patch(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonObject fields, JsonObject metadata) {
+        metadata.addProperty("resourceVersion", Json.resourceVersion(read));
+        fields.add("metadata", metadata);
+        return unlessStale(attempt, target, () -> writer.mergePatch(attempt, target, fields));
     }
 
     /** The operator's creates and patches do not name their controller, so only an owner reference tells whose they are. */

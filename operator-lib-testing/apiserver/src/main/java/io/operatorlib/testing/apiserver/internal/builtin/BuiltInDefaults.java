@@ -170,6 +170,9 @@ final class BuiltInDefaults {
         if (Json.string(spec, "sessionAffinity").equals("ClientIP")) {
             addIfAbsent(spec, "sessionAffinityConfig", "{\"clientIP\":{\"timeoutSeconds\":10800}}");
         }
+        if (Json.string(spec, "sessionAffinity").equals("None")) {
+            spec.remove("sessionAffinityConfig");
+        }
         for (JsonObject port : Json.objects(spec, "ports")) {
             JsonElement target = port.get("targetPort");
             if (Json.isNull(target) || (!Json.isString(target) && target.getAsInt() == 0)) {
@@ -177,6 +180,7 @@ final class BuiltInDefaults {
             }
         }
         if (type.equals("ExternalName")) {
+            spec.remove("internalTrafficPolicy");
             return;
         }
         addIfAbsent(spec, "internalTrafficPolicy", "\"Cluster\"");

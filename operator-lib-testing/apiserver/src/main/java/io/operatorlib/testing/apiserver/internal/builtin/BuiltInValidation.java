@@ -78,6 +78,7 @@ final class BuiltInValidation {
             case "Pod" -> PodUpdateRules.check(checks, spec, oldSpec);
             case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet" ->
                 WorkloadRules.update(checks, kind, spec, oldSpec);
+            case "Job" -> WorkloadRules.jobUpdate(checks, spec, old);
             case "Service" -> ServiceRules.update(checks, spec, oldSpec);
             case "EndpointSlice" -> ServiceRules.sliceUpdate(checks, object, old);
             case "ConfigMap", "Secret" -> ConfigRules.update(checks, kind, object, old);

@@ -209,6 +209,22 @@ final class WorkloadRules {
         }
     }
 
+    /** While a Job is suspended and has never started, the places of its pods may still change. */
+    static void jobUpdate(Checks checks, JsonObject spec, JsonObject oldJob) {
+        JsonObject old = Json.object(oldJob, "spec");
+        JsonObject after = Json.object(spec, "template").deepCopy();
+        JsonObject before = Json.object(old, "template").deepCopy();
+        if (new JsonPrimitive(true).equals(old.get("suspend")) && !Json.has(Json.object(oldJob, "status"), "startTime")) {
+            for (JsonObject template : List.of(after, before)) {
+                template.remove("metadata");
+                Json.object(template, "spec").keySet().removeAll(Set.of("affinity", "nodeSelector", "tolerations", "schedulingGates"));
+            }
+        }
+        if (!after.equals(before)) {
+            checks.invalid(TEMPLATE, spec.get("template"), "field is immutable");
+        }
+    }
+
     static void cronJob(Checks checks, JsonObject spec) {
         String schedule = Json.string(spec, "schedule");
         if (checks.present(spec, "schedule", SPEC) && !schedule.startsWith("@")) {

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.patch;
 
+import com.google.gson.JsonNull;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -108,6 +110,13 @@ public final class ApplyMerge {
             return part.value();
         }
         FieldSet is = owned.child(edge);
-        return is == null ? null : pruned(part.value(), was, is, part.schema());
+        if (is == null) {
+            // an empty list that is merged by items has no paths, so a real server cannot remove it
+            Parts items = Parts.of(part.value(), part.schema());
+            return items != null && items.list() && items.byEdge().isEmpty() ? part.value() : null;
+        }
+        JsonElement left = pruned(part.value(), was, is, part.schema());
+        // a real server makes null of a map from which it removes the last entry
+        return left instanceof JsonObject map && map.isEmpty() && !map.equals(part.value()) ? JsonNull.INSTANCE : left;
     }
 }

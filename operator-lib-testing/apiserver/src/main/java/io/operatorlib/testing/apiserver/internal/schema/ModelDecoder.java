@@ -27,6 +27,11 @@ public final class ModelDecoder {
     private static final Set<String> POINTERS =
             Set.of("storageClassName", "volumeAttributesClassName", "holderIdentity");
 
+    /** Flags and numbers that are no pointers in Go, so that the server does not distinguish false or 0 from absent. */
+    private static final Set<String> PLAIN = Set.of(
+            "publishNotReadyAddresses", "hostNetwork", "hostPID", "hostIPC", "stdin", "stdinOnce", "tty", "paused",
+            "unschedulable", "minReadySeconds", "initialDelaySeconds", "hostPort", "nodePort");
+
     private final List<String> unknown = new ArrayList<>();
     private @Nullable String refusal;
 
@@ -119,6 +124,9 @@ public final class ModelDecoder {
         }
         if (value instanceof JsonObject object) {
             return object.isEmpty() && field.children().additional() != null;
+        }
+        if (PLAIN.contains(name)) {
+            return value.getAsString().equals("false") || value.getAsString().equals("0");
         }
         return Json.isString(value)
                 && value.getAsString().isEmpty()

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
+import com.google.gson.JsonArray;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -146,7 +148,8 @@ final class Patches {
     private JsonObject merged(
             ServedKind kind, JsonObject live, JsonObject configuration, Ownership.Writer writer, Options options) {
         Ownership.Applied applied = ownership.apply(kind, live, configuration, writer, options.force());
-        return Meta.with(applied.object(), "managedFields", applied.managers().isEmpty() ? null : applied.managers());
+        JsonObject object = PrunedNulls.removed(kind, applied.object());
+        return Meta.with(object, "managedFields", applied.managers().isEmpty() ? null : applied.managers());
     }
 
     private Reply created(

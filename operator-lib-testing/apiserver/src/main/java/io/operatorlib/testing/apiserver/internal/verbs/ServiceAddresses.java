@@ -97,22 +97,45 @@ final class ServiceAddresses {
                         .equals(address));
     }
 
-    /** Keeps the address if an update leaves it out. */
-    JsonObject kept(JsonObject next, JsonObject before) {
-        JsonObject spec = Json.object(next, "spec");
+    /**
+     * The Service after an update: it keeps what it was assigned if the update leaves that out, loses what its former type
+     * needed and the update has not touched, and is assigned what its new type needs.
+     */
+    JsonObject updated(JsonObject next, JsonObject before) {
+        JsonObject spec = Json.object(next, "spec").deepCopy();
         JsonObject old = Json.object(before, "spec");
-        String address = Json.string(old, "clusterIP");
-        boolean external = Json.string(spec, "type").equals("ExternalName");
-        if (external || address.isEmpty() || !Json.string(spec, "clusterIP").isEmpty()) {
-            return next;
-        }
-        JsonObject kept = Json.shallow(spec);
+        String type = Json.string(spec, "type");
+        boolean external = type.equals("ExternalName");
+        boolean exposed = type.equals("NodePort") || type.equals("LoadBalancer");
         for (String name : List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-            JsonElement value = old.get(name);
-            if (value != null) {
-                kept.add(name, value);
+            if (external) {
+                dropUnchanged(spec, old, name);
+            } else if (old.has(name) && Json.string(Json.object(next, "spec"), "clusterIP").isEmpty()) {
+                spec.add(name, old.get(name));
             }
         }
-        return Json.with(next, "spec", kept);
+        if (!exposed && Json.array(spec, "externalIPs").isEmpty()) {
+            dropUnchanged(spec, old, "externalTrafficPolicy");
+        }
+        if (!type.equals("LoadBalancer")) {
+            dropUnchanged(spec, old, "allocateLoadBalancerNodePorts");
+        }
+        for (JsonObject port : Json.objects(spec, "ports")) {
+            for (JsonObject former : Json.objects(old, "ports")) {
+                if (!exposed) {
+                    dropUnchanged(port, former, "nodePort");
+                } else if (!port.has("nodePort") && former.has("nodePort") && Json.same(port.get("name"), former.get("name"))) {
+                    port.add("nodePort", former.get("nodePort"));
+                }
+            }
+        }
+        JsonObject service = Json.with(next, "spec", spec);
+        return Json.string(spec, "clusterIP").isEmpty() ? given(service) : withNodePorts(service);
+    }
+
+    private static void dropUnchanged(JsonObject object, JsonObject old, String name) {
+        if (Json.same(object.get(name), old.get(name))) {
+            object.remove(name);
+        }
     }
 }

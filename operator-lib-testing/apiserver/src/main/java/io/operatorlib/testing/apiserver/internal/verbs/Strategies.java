@@ -220,7 +220,7 @@ final class Strategies {
             result = Json.with(result, "status", before.get("status"));
         }
         if (kind.kind().equals("Service") && kind.group().isEmpty()) {
-            result = addresses.kept(result, before);
+            result = addresses.updated(result, before);
         }
         if (countsGenerations(kind) && contentChanged(kind, result, before)) {
             result = Meta.with(result, "generation", Meta.generation(before) + 1);

@@ -23,6 +23,8 @@ public sealed interface Outcome {
         FORBIDDEN,
         /** An object with this name exists, and is not this resource's to create or change. */
         ALREADY_EXISTS,
+        /** Another client writes the same fields. */
+        CONFLICT,
         /** The CRD of the object is not installed, or not complete. */
         KIND_NOT_SERVED,
         /** The API server did not answer, is overloaded or has failed. The next attempt may succeed. */

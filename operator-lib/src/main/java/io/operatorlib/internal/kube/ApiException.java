@@ -135,6 +135,14 @@ public final class ApiException extends RuntimeException {
         return code == 404 && !aboutAnObject;
     }
 
+    /**
+     * Tells whether the object of an apply does not fit its schema, for example because two variables have the same name. The
+     * server answers that like a failure of its own, so only the text tells.
+     */
+    public boolean unmergeable() {
+        return code == 500 && status.startsWith("failed to create typed patch object");
+    }
+
     /** Tells whether an object with this name already exists. */
     public boolean alreadyExists() {
         return code == 409 && reason.equals("AlreadyExists");

@@ -60,6 +60,9 @@ public record Failure(String step, String reason, String message, Duration atLea
         if (why instanceof KubeApiException && why.getCause() instanceof ApiException cause) {
             return of(step, cause);
         }
+        if (why instanceof ApiException refused && refused.unmergeable()) {
+            return new Failure(step, "Invalid", refused.status(), UPON_CHANGE);
+        }
         if (why instanceof ApiException refused) {
             // an admission webhook can put a sentence there, which the API server repeats in its message
             String reason = Texts.isReason(refused.reason()) ? refused.reason() : "Http" + refused.code();

@@ -49,7 +49,8 @@ public final class FailureCauses {
                     "Http429" -> Cause.UNAVAILABLE;
             case "Undecodable", "WatchFailed" -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
-            case "NotFound", "Http404", "Conflict", "MethodNotAllowed", "Failed" -> Cause.OTHER;
+            case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
+            case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             default -> unlisted(reason);
         };
     }

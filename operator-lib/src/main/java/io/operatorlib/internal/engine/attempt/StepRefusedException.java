@@ -11,6 +11,9 @@ public final class StepRefusedException extends RuntimeException {
     /** The desired object is another one in each plan. */
     public static final String UNSTABLE = "PlanNotStable";
 
+    /** Another client changes the object back after each write. */
+    public static final String REVERTED = "FieldConflict";
+
     private static final long serialVersionUID = 1;
 
     private final String reason;
@@ -19,6 +22,11 @@ public final class StepRefusedException extends RuntimeException {
     public StepRefusedException(String reason, String message) {
         super(message);
         this.reason = reason;
+    }
+
+    /** Tells whether the step is only delayed, so that later steps which add objects need not wait for it. */
+    public boolean heldBack() {
+        return reason.equals(UNSTABLE) || reason.equals(REVERTED);
     }
 
     /** The reason for the condition {@code Reconciled}. */

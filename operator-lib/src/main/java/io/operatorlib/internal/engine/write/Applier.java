@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.write;
 
+import io.operatorlib.internal.engine.fields.RenumberedPorts;
+
 import io.operatorlib.internal.engine.fields.ReplacedValues;
 
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -59,7 +61,7 @@ final class Applier {
             return takeOverFromFormer(attempt, target, live);
         }
         owners.check(desired, live, resource);
-        writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), () -> {
+        writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), live, () -> {
             JsonObject checked = prepare(attempt, desired, live, resource);
             boolean adopts = Owners.include(desired.json(), resource.uid()) && !Owners.include(live, resource.uid());
             JsonObject guarded = adopts || resource.deleting()
@@ -107,7 +109,7 @@ final class Applier {
 
     private JsonObject replacement(DesiredObject desired, JsonObject live) {
         return BuiltInKinds.known(desired.target().kind()).isPresent()
-                ? new JsonObject()
+                ? RenumberedPorts.patch(live, desired.json(), writer.applier())
                 : ReplacedValues.patch(live, desired.json(), writer.applier());
     }
 

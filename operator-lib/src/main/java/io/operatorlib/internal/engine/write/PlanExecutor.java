@@ -130,7 +130,7 @@ public final class PlanExecutor<S, T> {
                 } catch (KindNotServedException e) {
                     skipped = Optional.of(Skipped.and(skipped, current, e));
                 } catch (StepRefusedException e) {
-                    if (!e.reason().equals(StepRefusedException.UNSTABLE)) {
+                    if (!e.heldBack()) {
                         throw e;
                     }
                     skipped = Optional.of(Skipped.and(skipped, current, e));

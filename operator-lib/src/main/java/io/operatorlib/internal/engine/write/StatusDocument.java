@@ -1,5 +1,10 @@
 package io.operatorlib.internal.engine.write;
 
+import java.util.Collection;
+import java.util.stream.Stream;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -228,6 +233,31 @@ final class StatusDocument {
                 && !(kind.status() instanceof Class<?> type
                         && type.getName().startsWith("io.kubernetes.client.openapi.models."))
                 && BuiltInKinds.known(KindRef.of(kind)).isEmpty();
+    }
+
+    /**
+     * Checks that a status record's own field {@code conditions}, if it has one, can be stored among the other conditions.
+     *
+     * @throws IllegalArgumentException if it is no list of objects with a type
+     */
+    static void checkOwnConditions(Kind<?, ?> kind) {
+        if (!(kind.status() instanceof Class<?> status) || !status.isRecord()) {
+            return;
+        }
+        for (RecordComponent field : status.getRecordComponents()) {
+            if (field.getName().equals(CONDITIONS) && !listOfConditions(field)) {
+                throw new IllegalArgumentException("the field conditions of " + status.getSimpleName() + " must be a list of"
+                        + " objects with a type, such as V1Condition: rename it, or remove it and use Plan.condition");
+            }
+        }
+    }
+
+    private static boolean listOfConditions(RecordComponent field) {
+        if (!Collection.class.isAssignableFrom(field.getType()) || !(field.getGenericType() instanceof ParameterizedType list)) {
+            return false;
+        }
+        return !(list.getActualTypeArguments()[0] instanceof Class<?> item)
+                || Stream.of(item.getMethods()).anyMatch(method -> Set.of("type", "getType").contains(method.getName()));
     }
 
     /** The names of the top-level fields that differ between two statuses. */

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.write;
 
+import java.util.List;
+
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -65,6 +67,7 @@ public final class StatusWriter<S, T> {
 
     public StatusWriter(Controller<S, T> controller, Codec codec, Caches caches, Writer writer, Scheduler scheduler) {
         this.kind = controller.kind();
+        StatusDocument.checkOwnConditions(kind);
         this.open = StatusDocument.open(kind);
         this.custom = BuiltInKinds.known(KindRef.of(kind)).isEmpty();
         this.codec = codec;
@@ -241,8 +244,22 @@ public final class StatusWriter<S, T> {
                     throw e;
                 }
                 object = current.get();
+                if (overwrites(before, status, Json.object(object, "status"))) {
+                    writer.unknown(attempt, target);
+                    throw e;
+                }
             }
         }
+    }
+
+    /**
+     * Tells whether another client has just changed a field that the report changes, too. The plan may have been made from its
+     * former value, as where several controllers share a list.
+     */
+    private static boolean overwrites(JsonObject before, JsonObject reported, JsonObject current) {
+        List<String> theirs = StatusDocument.changedFields(before, current);
+        return StatusDocument.changedFields(before, reported).stream()
+                .anyMatch(name -> !name.equals("conditions") && !name.equals("observedGeneration") && theirs.contains(name));
     }
 
     /** Adds what the library knows to what the plan has reported. */

@@ -248,8 +248,7 @@ public final class StepRunner<S, T> {
             writer.paced(
                     attempt,
                     target,
-                    NoOpWriteCache.Part.PATCHED,
-                    content,
+                    NoOpWriteCache.Part.PATCHED, content, live.orElseGet(JsonObject::new),
                     () -> writer.mergePatch(attempt, target, guarded));
         } catch (ApiException e) {
             if (e.conflict() || e.notFound()) {

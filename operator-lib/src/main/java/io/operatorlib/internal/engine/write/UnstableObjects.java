@@ -21,21 +21,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paces the writes of an object that is another one in each plan, for example because it contains the time or an identity
- * hash code. {@link RepeatedWrites} cannot do that where another controller reacts to each write, as to a Deployment's: its
- * events look like progress.
+ * Paces the writes of an object that never comes to rest. {@link RepeatedWrites} cannot do that where another controller
+ * reacts to each write, as to a Deployment's: its events look like progress.
  *
- * <p><b>Flow.</b> After {@link #PROMPT} writes in a row, each with another content, the next one is held back for a growing
- * time, and the plan is made again. If that plan has the same object, the change was real, and it is written at once.
- * Otherwise the step fails, and names the fields that differ.
+ * <p><b>Flow.</b> There are two causes. In both the step fails while its write is held back for a growing time, and names the
+ * fields that differ.
  *
- * <p><b>Guarantees.</b> A change of the spec, of external state or of an object without an owner starts the count anew, and
+ * <ul>
+ *   <li>The object is another one in each plan, for example because it contains the time or an identity hash code. After
+ *       {@link #PROMPT} such writes in a row the plan is made again. If it has the same object, the change was real, and is
+ *       written at once.
+ *   <li>Another client has changed the object back after each of {@link #PROMPT_REPAIRS} equal writes.
+ * </ul>
+ *
+ * <p><b>Guarantees.</b> A change of the spec, of external state or of an object without an owner starts the counts anew, and
  * a plan that asks for an interval is written at that interval.
  *
- * <p><b>Limits.</b> One entry for each object that the last plan which had it has changed.
+ * <p><b>Limits.</b> One small entry for each object that a resource has updated since the last such change.
  */
 final class UnstableObjects {
     private static final int PROMPT = 2;
+
+    /** A person who edits an object by hand gives up sooner. */
+    private static final int PROMPT_REPAIRS = 10;
+
+    /** A change within this time after a write is an answer to it. An autoscaler looks every 15 seconds. */
+    private static final Duration ANSWER = Duration.ofSeconds(30);
 
     /** Enough to find the mistake. */
     private static final int NAMED_FIELDS = 3;
@@ -47,8 +58,11 @@ final class UnstableObjects {
 
     private static final class Series {
         private int writes;
+        private int repairs;
+        private long written;
         private long writtenAt;
         private long planned;
+        private boolean reverted;
         private @Nullable JsonObject held;
     }
 
@@ -56,60 +70,75 @@ final class UnstableObjects {
      * Checks that a write which would change an object may be sent now.
      *
      * @throws StaleObservationException if a second plan has to confirm the content
-     * @throws StepRefusedException if the content has changed again
+     * @throws StepRefusedException if the write is held back
      */
     synchronized void check(
-            ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
+            ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, JsonObject live, long now) {
         Series series = resources.getOrDefault(resource, Map.of()).get(new Write(target, part));
         if (series == null) {
             return;
         }
         long planned = Fingerprint.of(content);
+        Duration since = Duration.ofNanos(now - series.writtenAt);
         if (planned == series.planned) {
             unchanged(resource, target, part);
-            return;
         }
         series.planned = planned;
-        if (series.writes < PROMPT
-                || now - series.writtenAt >= pause(resource, series).toNanos()) {
-            return;
+        if (planned == series.written) {
+            if (!series.reverted) {
+                series.reverted = true;
+                series.repairs = since.compareTo(ANSWER) < 0 ? series.repairs + 1 : 0;
+            }
+            if (tooSoon(resource, series.repairs - PROMPT_REPAIRS, since)) {
+                throw new StepRefusedException(
+                        StepRefusedException.REVERTED,
+                        "another client changes " + differences(content, live) + " back after each write, so the object is"
+                                + " written less and less often. Leave the field to one of them: kubectl get -o yaml"
+                                + " --show-managed-fields names the other");
+            }
+        } else if (tooSoon(resource, series.writes - PROMPT + 1, since)) {
+            JsonObject before = series.held;
+            series.held = content;
+            if (before == null) {
+                throw new StaleObservationException(target + " has been another object in each of the last plans");
+            }
+            throw new StepRefusedException(
+                    StepRefusedException.UNSTABLE,
+                    "the object is another one in each plan, so it is written less and less often. It differs in "
+                            + differences(content, before) + ". Remove the time, a random value or Objects.hash of byte"
+                            + " arrays from it; Resources.contentHash is stable");
         }
-        JsonObject before = series.held;
-        series.held = content;
-        if (before == null) {
-            throw new StaleObservationException(target + " has been another object in each of the last plans");
-        }
-        List<String> fields = new ArrayList<>();
-        differences("", before, content, fields);
-        throw new StepRefusedException(
-                StepRefusedException.UNSTABLE,
-                "the object is another one in each plan, so it is written less and less often. It differs in "
-                        + String.join(", ", fields) + ". Remove the time, a random value or Objects.hash of byte"
-                        + " arrays from it; Resources.contentHash is stable");
     }
 
-    private Duration pause(ResourceKey resource, Series series) {
-        Duration pause = RepeatedWrites.DELAY.delay(series.writes - PROMPT + 1);
-        Duration interval = intervals.getOrDefault(resource, pause);
-        return interval.compareTo(pause) < 0 ? interval : pause;
+    /** @param excess the number of writes beyond those that are prompt */
+    private boolean tooSoon(ResourceKey resource, int excess, Duration since) {
+        return excess > 0
+                && since.compareTo(RepeatedWrites.DELAY.delay(excess)) < 0
+                && since.compareTo(intervals.getOrDefault(resource, RepeatedWrites.DELAY.cap())) < 0;
     }
 
     /** Records a write that has changed an object. */
-    synchronized void written(
-            ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
+    synchronized void written(ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
         Series series = resources
                 .computeIfAbsent(resource, any -> new HashMap<>())
                 .computeIfAbsent(new Write(target, part), any -> new Series());
-        series.writes++;
+        long written = Fingerprint.of(content);
+        if (written != series.written) {
+            series.writes++;
+            series.repairs = 0;
+        }
+        series.written = written;
+        series.planned = written;
         series.writtenAt = now;
-        series.planned = Fingerprint.of(content);
+        series.reverted = false;
     }
 
-    /** Records that a plan has an object as it is. */
+    /** Records that a plan has the same object as the one before. */
     synchronized void unchanged(ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part) {
-        var writes = resources.get(resource);
-        if (writes != null && writes.remove(new Write(target, part)) != null && writes.isEmpty()) {
-            forget(resource);
+        Series series = resources.getOrDefault(resource, Map.of()).get(new Write(target, part));
+        if (series != null) {
+            series.writes = 0;
+            series.held = null;
         }
     }
 
@@ -143,18 +172,25 @@ final class UnstableObjects {
         intervals.remove(resource);
     }
 
-    private static void differences(String path, @Nullable JsonElement a, @Nullable JsonElement b, List<String> found) {
+    /** The paths at which another object differs from the planned one. Members that only the other has do not count. */
+    private static String differences(JsonObject planned, JsonObject other) {
+        var found = new ArrayList<String>();
+        addDifferences("", planned, other, found);
+        return found.isEmpty() ? "the set of its fields" : String.join(", ", found);
+    }
+
+    private static void addDifferences(String path, JsonElement a, @Nullable JsonElement b, List<String> found) {
         if (found.size() == NAMED_FIELDS || Json.equal(a, b)) {
             return;
         }
-        if (a instanceof JsonObject x && b instanceof JsonObject y && x.keySet().equals(y.keySet())) {
-            x.keySet().forEach(name -> differences(path + "." + name, x.get(name), y.get(name), found));
+        if (a instanceof JsonObject x && b instanceof JsonObject y) {
+            x.asMap().forEach((name, value) -> addDifferences(path + "." + name, value, y.get(name), found));
         } else if (a instanceof JsonArray x && b instanceof JsonArray y && x.size() == y.size()) {
             for (int i = 0; i < x.size(); i++) {
-                differences(path + "[" + i + "]", x.get(i), y.get(i), found);
+                addDifferences(path + "[" + i + "]", x.get(i), y.get(i), found);
             }
         } else {
-            found.add(path.isEmpty() ? "." : path);
+            found.add(path);
         }
     }
 }

@@ -81,14 +81,14 @@ public final class Writer {
         return repeatedWrites.unstable();
     }
 
-    /** Changes an existing object, unless its content is {@linkplain UnstableObjects another one in each plan}. */
+    /** Changes an existing object, unless it has been {@linkplain UnstableObjects written too often}. */
     void paced(
-            ReconcileAttempt attempt, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, Runnable write) {
+            ReconcileAttempt attempt, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, JsonObject live, Runnable write) {
         if (attempt.hasWritten(target)) {
             write.run(); // several steps of one plan are no series
             return;
         }
-        unstable().check(attempt.key(), target, part, content, scheduler.nanoTime());
+        unstable().check(attempt.key(), target, part, content, live, scheduler.nanoTime());
         write.run();
         unstable().written(attempt.key(), target, part, content, attempt.began());
     }

@@ -52,6 +52,12 @@ public final class ApiError extends RuntimeException {
         return new ApiError(400, "BadRequest", message, null);
     }
 
+    /** A configuration that cannot be merged. A real server reports it as a failure of its own, without a reason. */
+    public static ApiError untypedPatch(ServedKind kind, String namespace, String name, String why) {
+        String object = namespace + "/" + name + "; " + (kind.group().isEmpty() ? "/" : "") + kind.apiVersion() + ", Kind=" + kind.kind();
+        return new ApiError(500, "", "failed to create typed patch object (" + object + "): " + why, null);
+    }
+
     /** The object does not exist. */
     public static ApiError notFound(String group, String plural, String name) {
         return new ApiError(

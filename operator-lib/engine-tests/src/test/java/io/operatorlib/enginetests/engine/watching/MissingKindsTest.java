@@ -79,6 +79,27 @@ class MissingKindsTest {
         }
     }
 
+    @Test
+    void aLostReplyForAKindThatIsNotInstalledDoesNotStopTheResource() {
+        try (var world = new World()) {
+            world.start(Controller.of(World.GREETING)
+                    .owns(MONITOR)
+                    .reconcile(seen -> Plan.of(new GreetingStatus(0)).apply(monitor(seen)).apply(page(seen))));
+            world.greet("hello", "one");
+            world.sim.pass(World.SOON);
+            var lost = ApiFault.LoseReplies.ofWrites();
+            world.sim.begin(lost);
+            world.patchGreeting("hello", "{'spec':{'text':'two'}}");
+            world.sim.pass(Duration.ofSeconds(40));
+            world.sim.end(lost);
+            world.patchGreeting("hello", "{'spec':{'text':'three'}}");
+            world.sim.pass(LONG);
+
+            assertThat(Json.text(world.map("hello-page").orElseThrow(), "data", "text")).isEqualTo("three");
+            assertThat(missing(world, "Redis")).isTrue();
+        }
+    }
+
     static Stream<ApiFault> failures() {
         return Stream.of(
                 ApiFault.Refuse.tooManyRequests(Duration.ofSeconds(1)),

@@ -1,5 +1,8 @@
 package io.operatorlib.testing.apiserver.internal.patch;
 
+import com.google.gson.JsonArray;
+import java.util.Optional;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.schema.FieldSchema;
@@ -27,6 +30,24 @@ public final class FieldSets {
             }
         });
         return new FieldSet(false, children);
+    }
+
+    /** The first list of a configuration in which two items have the same keys, as a message; empty if there is none. */
+    public static Optional<String> duplicate(String path, JsonElement value, FieldSchema schema) {
+        Parts parts = Parts.of(value, schema);
+        if (parts == null) {
+            return Optional.empty();
+        }
+        if (value instanceof JsonArray list && list.size() > parts.byEdge().size()) {
+            return Optional.of(path + ": duplicate entries for key");
+        }
+        return parts.byEdge().entrySet().stream()
+                .flatMap(part -> duplicate(
+                                path + (parts.list() ? "[]" : "." + part.getKey().substring(2)),
+                                part.getValue().value(),
+                                part.getValue().schema())
+                        .stream())
+                .findFirst();
     }
 
     /**

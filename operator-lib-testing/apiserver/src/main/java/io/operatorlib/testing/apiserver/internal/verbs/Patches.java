@@ -1,5 +1,6 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
+import io.operatorlib.testing.apiserver.internal.patch.FieldSets;
 import com.google.gson.JsonArray;
 
 import com.google.gson.JsonElement;
@@ -128,6 +129,9 @@ final class Patches {
         if (!Json.array(Meta.of(configuration), "managedFields").isEmpty()) {
             throw ApiError.badRequest("metadata.managedFields must be nil");
         }
+        FieldSets.duplicate("", configuration, kind.rules().fields()).ifPresent(why -> {
+            throw ApiError.untypedPatch(kind, call.namespace(), call.name(), why);
+        });
         Ownership.Writer writer = Ownership.Writer.apply(options, call.subresource());
         String key = Versions.key(kind, call.namespace(), call.name());
         boolean there = store.get(Versions.stored(kind), key) != null;

@@ -1,0 +1,49 @@
+package io.operatorlib.enginetests.plans;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import testsupport.Programs;
+
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.TestInstance;
+
+/** Ordinary situations of a plan, on a real API server. Each has a namespace of its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+class PlanCasesIT implements OwnerCases, FieldCases, StatusCases {
+    private KubeApiServerProcess server;
+    private Workshop shop;
+    private int number;
+
+    @BeforeAll
+    void startServer() throws Exception {
+        server = new KubeApiServerProcess(Programs.kubernetes());
+    }
+
+    @BeforeEach
+    void open() {
+        shop = Workshop.on(server.api(), "case-" + ++number);
+    }
+
+    @Override
+    public Workshop shop() {
+        return shop;
+    }
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    @AfterAll
+    void stopServer() throws IOException {
+        if (server != null) {
+            server.close();
+        }
+    }
+}

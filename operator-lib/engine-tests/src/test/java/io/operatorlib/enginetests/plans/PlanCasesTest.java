@@ -1,0 +1,35 @@
+package io.operatorlib.enginetests.plans;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import java.util.List;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+
+/** Ordinary situations of a plan, on the API server for tests. */
+class PlanCasesTest implements OwnerCases, FieldCases, StatusCases {
+    private final Workshop shop = Workshop.simulated();
+
+    @Override
+    public Workshop shop() {
+        return shop;
+    }
+
+    record Words(List<String> conditions) {}
+
+    @Test
+    void conditionsThatCannotBeStoredAreRefusedAtTheStart() {
+        var kind = Kind.of("plans.example.com", "v1", "Text", Workshop.Spec.class, Words.class);
+        var operator = Operator.named("texts").controller(Controller.of(kind).reconcile(seen -> Plan.withoutStatus()));
+        assertThatThrownBy(() -> shop.start(operator)).hasStackTraceContaining("the field conditions of Words");
+    }
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+}

@@ -1,0 +1,139 @@
+package io.operatorlib.enginetests.plans;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.operatorlib.Controller;
+import java.time.Duration;
+import java.util.function.Function;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.Objects;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import org.junit.jupiter.api.Test;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Secret;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.LongConsumer;
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
+import static io.operatorlib.enginetests.plans.Workshop.deployment;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static io.operatorlib.enginetests.plans.Workshop.json;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+
+/** Children that never come to rest, beside another controller that answers each write. In virtual time. */
+class RestlessChildrenTest {
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    private final Workshop shop = Workshop.simulated();
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    /** Lets the other controller look at the Deployment ten times a second. */
+    private void answer(Duration time, LongConsumer toGeneration) {
+        long answered = 0;
+        for (long i = 0; i < time.dividedBy(STEP); i++) {
+            long generation = generation();
+            if (generation > answered) {
+                toGeneration.accept(generation);
+                answered = generation();
+            }
+            shop.pass(STEP);
+        }
+    }
+
+    private long generation() {
+        return Json.number(0, shop.get(DEPLOYMENTS, "a"), "metadata", "generation");
+    }
+
+    private void observe(long generation) {
+        shop.patchStatus(DEPLOYMENTS, "a", "{'observedGeneration':" + generation + "}");
+    }
+
+    private void startWith(Function<V1Secret, Object> hash) {
+        shop.create(KindRef.assumed("v1", "Secret"), "{'metadata':{'name':'tls'},'stringData':{'a':'b'}}");
+        shop.start(Controller.of(APP)
+                .owns(V1Deployment.class)
+                .watches(V1Secret.class, (app, secret) -> true)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(deployment(seen, new V1Container().image(text(seen)).addArgsItem(hash.apply(seen.watched(V1Secret.class).get(0)).toString())))));
+        shop.declare("a", "app:1");
+    }
+
+    @Test
+    void aChildThatDiffersInEachPlanIsPacedAndTheFieldIsNamed() {
+        var plans = new AtomicInteger();
+        startWith(secret -> plans.incrementAndGet());
+        answer(Duration.ofSeconds(50), this::observe);
+
+        assertThat(generation()).isBetween(3L, 8L);
+        assertThat(shop.said("a", "Reconciled")).startsWith("False PlanNotStable").contains(".containers[0].args[0]");
+
+        shop.submit("a", "app:2");
+        shop.pass(STEP);
+        assertThat(shop.get(DEPLOYMENTS, "a").toString()).contains("app:2");
+    }
+
+    @Test
+    void theHashOfASecretChangesOnlyWithItsContent() {
+        startWith(Resources::contentHash);
+        answer(Duration.ofSeconds(5), this::observe);
+        shop.patch(KindRef.assumed("v1", "Secret"), "tls", "{'metadata':{'labels':{'a':'b'}}}");
+        answer(Duration.ofSeconds(5), this::observe);
+        assertThat(generation()).isEqualTo(1);
+
+        shop.patch(KindRef.assumed("v1", "Secret"), "tls", "{'stringData':{'a':'c'}}");
+        answer(Duration.ofSeconds(5), this::observe);
+        assertThat(generation()).isEqualTo(2);
+    }
+
+    /** The other controller answers before the operator has seen its own write, so no plan repeats the one before. */
+    @Test
+    void aRolloutInManyQuickStepsIsNotSlowedDown() {
+        shop.start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            long done = seen.owned(V1Deployment.class).stream()
+                    .mapToLong(child -> Objects.requireNonNullElse(child.getStatus().getObservedGeneration(), 0L))
+                    .sum();
+            return Plan.of(Status.of("")).apply(deployment(seen, new V1Container().image("app:" + Math.min(done, 30))));
+        }));
+        shop.declare("a", "");
+        for (int step = 1; step <= 30; step++) {
+            long next = step + 1;
+            shop.beforeWrite("deployments/a", () -> observe(next));
+            observe(step);
+            shop.pass(STEP.multipliedBy(2));
+            assertThat(shop.said("a", "Reconciled")).startsWith("True");
+        }
+        assertThat(shop.get(DEPLOYMENTS, "a").toString()).contains("app:30");
+    }
+
+    @Test
+    void aFieldThatAnotherControllerChangesBackIsPacedAndNamed() {
+        startWith(secret -> "");
+        answer(Duration.ofSeconds(50), generation -> shop.patch(DEPLOYMENTS, "a",
+                "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'mirror/app:1','args':['']}]}}}}"));
+
+        assertThat(shop.writes("deployments/a")).isBetween(11L, 16L);
+        assertThat(shop.said("a", "Reconciled")).startsWith("False FieldConflict").contains(".containers[0].image");
+    }
+
+    @Test
+    void driftIsRepairedAtOnceHoweverOftenItHappensWithPauses() {
+        startWith(secret -> "");
+        for (int i = 0; i < 20; i++) {
+            shop.patch(DEPLOYMENTS, "a", "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'other:1'}]}}}}");
+            shop.pass(STEP);
+            assertThat(shop.get(DEPLOYMENTS, "a").toString()).contains("app:1");
+            shop.pass(Duration.ofMinutes(1));
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package io.operatorlib.enginetests.plans;
+
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import io.operatorlib.Controller;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.operatorlib.crd.Crd;
+import java.time.Duration;
+import io.operatorlib.internal.json.Json;
+import com.google.gson.JsonObject;
+import io.operatorlib.Kind;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.internal.kube.KubeClient;
+import java.util.List;
+import io.operatorlib.internal.kube.ListQuery;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import java.util.function.Predicate;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.Sim;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.ApiServer;
+
+/**
+ * A namespace with an operator whose reconciler a test chooses, on the API server for tests or on a real one. JSON in its
+ * arguments may have single quotes.
+ */
+final class Workshop implements AutoCloseable {
+    record Spec(@Nullable String text) {}
+
+    record Status(@Nullable String phase, @Nullable Map<String, String> notes, @Nullable List<String> parents) {
+        static Status of(String phase) {
+            return new Status(phase, null, null);
+        }
+    }
+
+    static final Kind<Spec, Status> APP = Kind.of("plans.example.com", "v1", "App", Spec.class, Status.class);
+    static final KindRef APPS = KindRef.of(APP);
+    static final KindRef MAPS = KindRef.assumed("v1", "ConfigMap");
+    static final KindRef DEPLOYMENTS = KindRef.assumed("apps/v1", "Deployment");
+
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
+    private static final Duration LOOK = Duration.ofMillis(20);
+
+    final KubeClient client;
+    final String namespace;
+
+    private final @Nullable Sim sim;
+    private final KubeApi api;
+    private final Scheduler scheduler;
+    private final List<RunningOperator> running = new ArrayList<>();
+    private final List<ApiRequest> writes = new CopyOnWriteArrayList<>();
+    private volatile Predicate<ApiRequest> trap = any -> false;
+
+    private Workshop(@Nullable Sim sim, KubeApi api, Scheduler scheduler, String namespace) {
+        this.sim = sim;
+        this.api = api;
+        this.scheduler = scheduler;
+        this.namespace = namespace;
+        this.client = new KubeClient(api);
+        client.create(KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + namespace + "'}}"), "user");
+    }
+
+    static Workshop simulated() {
+        var sim = Sim.seeded(1);
+        sim.allowRepeatedEffects();
+        return new Workshop(sim, ApiServer.create(sim.scheduler()).as(Caller.ADMIN), sim.scheduler(), "shop");
+    }
+
+    static Workshop on(KubeApi api, String namespace) {
+        return new Workshop(null, api, new RealScheduler(), namespace);
+    }
+
+    static JsonObject json(String text) {
+        return Json.parse(text.replace('\'', '"'));
+    }
+
+    /** Starts an operator with these controllers of {@link #APP}. */
+    void start(Controller<?, ?>... controllers) {
+        var operator = Operator.named("apps").crd(Crd.hub(APP));
+        for (Controller<?, ?> controller : controllers) {
+            operator = operator.controller(controller);
+        }
+        start(operator);
+    }
+
+    void start(Operator operator) {
+        int count = running.size();
+        Operator here = operator.namespaces(List.of(namespace));
+        if (sim == null) {
+            running.add(here.start(OperatorEnvironment.of(watched(), scheduler)));
+        } else {
+            sim.process("operator-" + count, this::watched, ports -> running.add(here.start(ports.environment())));
+        }
+        await("the operator is ready", () -> running.size() > count && running.get(count).ready());
+    }
+
+    private KubeApi watched() {
+        return new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                if (request.method().mutating()) {
+                    writes.add(request);
+                    if (trap.test(request)) {
+                        trap = any -> false;
+                    }
+                }
+                return api.send(request);
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        };
+    }
+
+    /** Does something once, just before the operator's next write to a path with this end arrives. */
+    void beforeWrite(String pathEnd, Runnable interference) {
+        trap = request -> {
+            boolean meant = request.path().endsWith(pathEnd);
+            if (meant) {
+                interference.run();
+            }
+            return meant;
+        };
+    }
+
+    /** The number of the operator's writes to a path with this end. */
+    long writes(String pathEnd) {
+        return writes.stream().filter(request -> request.path().endsWith(pathEnd)).count();
+    }
+
+    void await(String what, BooleanSupplier holds) {
+        if (sim != null) {
+            sim.changed();
+            sim.eventually(DEADLINE, what, holds);
+            return;
+        }
+        long end = scheduler.nanoTime() + DEADLINE.toNanos();
+        while (!holds.getAsBoolean()) {
+            assertThat(scheduler.nanoTime() - end).as(what).isNegative();
+            pass(LOOK);
+        }
+    }
+
+    void pass(Duration time) {
+        try {
+            if (sim == null) {
+                scheduler.sleep(time);
+            } else {
+                sim.changed();
+                sim.pass(time);
+            }
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Creates or edits a resource, and waits until its generation is reconciled or has failed. */
+    void declare(String name, String text) {
+        submit(name, text);
+        await(name + " is reconciled", () -> Json.number(0, condition(name, "Reconciled"), "observedGeneration")
+                == Json.number(0, get(APPS, name), "metadata", "generation"));
+    }
+
+    /** Creates or edits a resource. */
+    void submit(String name, String text) {
+        client.apply(APPS, key(name), json("{'metadata':{'name':'" + name + "'},'spec':{'text':'" + text + "'}}"), "user", true);
+    }
+
+    ResourceKey key(String name) {
+        return new ResourceKey(namespace, name);
+    }
+
+    /** An object; an empty one if it does not exist. */
+    JsonObject get(KindRef kind, String name) {
+        return client.find(kind, key(name)).orElseGet(JsonObject::new);
+    }
+
+    void create(KindRef kind, String object) {
+        client.create(kind, namespace, json(object), "user");
+    }
+
+    void patch(KindRef kind, String name, String patch) {
+        client.mergePatch(kind, key(name), json(patch), "user");
+    }
+
+    void patchStatus(KindRef kind, String name, String status) {
+        client.mergePatch(kind, key(name), "status", json("{'status':" + status + "}"), "other");
+    }
+
+    /** A condition of a resource; an empty object if it has none. */
+    JsonObject condition(String name, String type) {
+        return condition(get(APPS, name), type);
+    }
+
+    static JsonObject condition(JsonObject object, String type) {
+        return Json.objects(object, "status", "conditions").stream()
+                .filter(condition -> Json.text(condition, "type").equals(type))
+                .findFirst()
+                .orElseGet(JsonObject::new);
+    }
+
+    /** A condition of a resource as its status, reason and message. */
+    String said(String name, String type) {
+        JsonObject condition = condition(name, type);
+        return (Json.text(condition, "status") + " " + Json.text(condition, "reason") + ": " + Json.text(condition, "message"));
+    }
+
+    /** The Warning Events, as their reasons and messages. */
+    List<String> warnings() {
+        var found = new ArrayList<String>();
+        client.list(
+                ListQuery.all(KindRef.assumed("events.k8s.io/v1", "Event")).in(namespace),
+                event -> found.add(Json.text(event, "reason") + ": " + Json.text(event, "note")));
+        return found;
+    }
+
+    /** A Deployment of the resource's name, with one container. */
+    static V1Deployment deployment(Observed<?, ?> seen, V1Container container) {
+        var labels = Map.of("app", "a");
+        return new V1Deployment()
+                .metadata(seen.ownedMeta(seen.meta().name()))
+                .spec(new V1DeploymentSpec()
+                        .selector(new V1LabelSelector().matchLabels(labels))
+                        .template(new V1PodTemplateSpec()
+                                .metadata(new V1ObjectMeta().labels(labels))
+                                .spec(new V1PodSpec().addContainersItem(container.name("app")))));
+    }
+
+    static String text(Observed<Spec, ?> seen) {
+        return String.valueOf(seen.spec().text());
+    }
+
+    @Override
+    public void close() {
+        if (sim != null) {
+            sim.close();
+            return;
+        }
+        try {
+            for (RunningOperator operator : running) {
+                assertThat(operator.stop(DEADLINE)).isTrue();
+            }
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

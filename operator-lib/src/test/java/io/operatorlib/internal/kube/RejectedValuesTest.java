@@ -1,0 +1,36 @@
+package io.operatorlib.internal.kube;
+
+import io.operatorlib.internal.json.Json;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class RejectedValuesTest {
+    @Test
+    void structuresAndContentGoWhileShortValuesAndTheCauseStay() {
+        assertThat(RejectedValues.removed("spec.template", "Invalid value: core.PodTemplateSpec{Env:[]core.EnvVar{core.EnvVar{Value:\"a: }\"}}, P:(*int64)(nil)}: field is immutable"))
+                .isEqualTo("Invalid value: field is immutable");
+        assertThat(RejectedValues.removed("data[key]", "Invalid value: \"hunter2\": not JSON")).isEqualTo("Invalid value: not JSON");
+        assertThat(RejectedValues.removed("metadata.name", "Invalid value: \"A: b\": must be lower case"))
+                .isEqualTo("Invalid value: \"A: b\": must be lower case");
+        assertThat(RejectedValues.removed("spec", "Forbidden: pod updates may not change fields\n- Value: \"a\""))
+                .isEqualTo("Forbidden: pod updates may not change fields");
+    }
+
+    @Test
+    void noTextInsideAValueReachesTheMessageOrHidesTheCause() {
+        var random = new SplittableRandom(1);
+        String alphabet = "\"\\{}[](): a\n";
+        for (int i = 0; i < 2_000; i++) {
+            var text = new StringBuilder();
+            random.ints(random.nextInt(12), 0, alphabet.length()).forEach(index -> text.append(alphabet.charAt(index)));
+            var value = Json.with(new JsonObject(), "env", Json.array(List.of(text.toString())));
+            assertThat(RejectedValues.removed("spec.template", "Invalid value: " + value + ": field is immutable"))
+                    .as(value.toString())
+                    .isEqualTo("Invalid value: field is immutable");
+            assertThat(RejectedValues.removed("spec", "Invalid value: " + text)).startsWith("Invalid value");
+        }
+    }
+}

@@ -1,5 +1,6 @@
 package io.operatorlib.postgres;
 
+import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -52,7 +53,7 @@ final class InstancePod {
               - {name: tmp, emptyDir: {}}
             """;
 
-    private static final String CONTAINER = "postgres";
+    static final String CONTAINER = "postgres";
 
     private InstancePod() {}
 
@@ -74,14 +75,21 @@ final class InstancePod {
                 .metadata(meta(seen, name).putAnnotationsItem(PodTemplate.ANNOTATION, from.json()));
         from.labels().forEach(Objects.requireNonNull(pod.getMetadata())::putLabelsItem);
         var spec = Objects.requireNonNull(pod.getSpec()).hostname(name).addVolumesItem(volume);
-        spec.getContainers().get(0).image(from.imageName()).resources(from.resources());
+        container(pod).image(from.imageName()).resources(from.resources());
         return pod;
+    }
+
+    /** The container that runs PostgreSQL. A webhook may have put others before it. */
+    static V1Container container(V1Pod pod) {
+        return Objects.requireNonNull(pod.getSpec()).getContainers().stream()
+                .filter(container -> CONTAINER.equals(container.getName()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A patch that restarts a pod's container with the image of another template. */
     static Map<String, Object> image(V1Pod pod, PodTemplate template) {
-        var containers = Objects.requireNonNull(pod.getSpec()).getContainers();
-        boolean restarts = !template.imageName().equals(containers.get(0).getImage());
+        boolean restarts = !template.imageName().equals(container(pod).getImage());
         var metadata = new TreeMap<>(PodTemplate.read(pod).orElse(template).metadata(template));
         var annotations = new HashMap<String, @Nullable Object>();
         annotations.put(PodTemplate.ANNOTATION, template.json());

@@ -6,7 +6,6 @@ import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -45,8 +44,7 @@ final class ParameterCheck {
 
     /** The image of a pod that counts as up to date and has another one. */
     private static Optional<String> unchanged(V1Pod pod, PodTemplate template) {
-        String image =
-                Objects.requireNonNull(pod.getSpec()).getContainers().get(0).getImage();
+        String image = InstancePod.container(pod).getImage();
         boolean other = template.image() != null && !template.image().equals(image);
         return other && PodTemplate.read(pod).orElse(template).equals(template)
                 ? Optional.ofNullable(image)

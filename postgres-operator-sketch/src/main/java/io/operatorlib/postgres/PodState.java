@@ -66,6 +66,7 @@ record PodState(
     /** The ID of the container that the pod runs, or ran last. */
     static Optional<String> container(V1Pod pod) {
         return containers(pod)
+                .filter(status -> InstancePod.CONTAINER.equals(status.getName()))
                 .map(V1ContainerStatus::getContainerID)
                 .filter(Objects::nonNull)
                 .findFirst();

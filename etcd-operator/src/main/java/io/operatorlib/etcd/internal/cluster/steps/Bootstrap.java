@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
@@ -77,6 +78,11 @@ public final class Bootstrap {
         String token = seen.meta().uid() + "-" + MemberNames.suffix(seen.nonce());
         var record = BootstrapRecord.of(seen, names, token, MemberTemplate.of(seen), source);
         var plan = ClusterResources.plan(seen, seeds).create(record.configMap(seen));
+        if (seen.lastOutcome() instanceof Outcome.Failed) {
+            // each attempt draws other names: a status that has them would change for as long as a write is refused
+            return NextSteps.waiting(
+                    seeds(plan, record), Reason.BOOTSTRAPPING, "the objects of the cluster are being created");
+        }
         return NextSteps.waiting(
                         seeds(plan, record),
                         Reason.BOOTSTRAPPING,

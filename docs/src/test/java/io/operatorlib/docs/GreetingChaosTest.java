@@ -1,13 +1,18 @@
 package io.operatorlib.docs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosReport;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.chaos.Fault;
+import io.operatorlib.testing.chaos.Neighbour;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class GreetingChaosTest {
     private static final String HELLO = "/apis/demo.operatorlib.io/v1/namespaces/default/greetings/hello";
@@ -44,6 +49,27 @@ class GreetingChaosTest {
         chaos.overtakingEdits(scenario);
         chaos.withFreshStarts().withOvertakingEdits().play(scenario);
         // endregion
+    }
+
+    @Test
+    void itGetsAlongWithItsNeighbours() {
+        var chaos = Chaos.of(1);
+        var scenario = ChaosScenario.of(
+                        "neighbours", ports -> GreetingOperator.operator().start(ports.environment()))
+                .given("""
+                        {"apiVersion": "demo.operatorlib.io/v1", "kind": "Greeting",
+                         "metadata": {"name": "hello", "namespace": "default"}, "spec": {"text": "hello"}}""")
+                .patch("say good morning", HELLO, "{\"spec\": {\"text\": \"good morning\"}}")
+                .eventually("the page shows the text", GreetingChaosTest::showsTheText);
+        // region neighbours
+        ChaosReport report = chaos.neighbours(scenario);
+        System.out.println(report.table());
+        // endregion
+        // region without-neighbour
+        var single = scenario.withoutNeighbour(Neighbour.SECOND_RESOURCE, "a cluster has only one Greeting");
+        // endregion
+        assertThat(report.times()).containsKey("SECOND_RESOURCE");
+        assertThat(chaos.every(10).neighbours(single).times()).doesNotContainKey("SECOND_RESOURCE");
     }
 
     // region replicas

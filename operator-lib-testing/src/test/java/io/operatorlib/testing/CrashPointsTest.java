@@ -85,7 +85,8 @@ class CrashPointsTest {
         };
         assertThat(CrashPoints.of("twice shy", 1, twiceShy).failures()).isEmpty();
         var pairs = CrashPoints.pairsOf("twice shy", 1, 1, 2, twiceShy);
-        assertThat(pairs.runs()).isEqualTo(4 * 3 * 3 * 2);
+        // of 4 × 3 × 3 × 2 pairs, the others end before their second fault
+        assertThat(pairs.runs()).isEqualTo(51).isEqualTo(pairs.injected());
         assertThat(pairs.failures()).isNotEmpty();
         assertThatThrownBy(pairs::orThrow).hasMessageContaining("1:AFTER:PT45S+2:AFTER");
     }

@@ -1,19 +1,23 @@
 package io.operatorlib.etcd.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.operatorlib.etcd.legacy.CoreOsManifests;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Neighbour;
 import io.operatorlib.testing.chaos.OperatorContract;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import testsupport.Sampled;
 import testsupport.Samples;
 
-/** The etcd operator and the seven operator guidelines of CoreOS. */
+/** The etcd operator and the seven operator guidelines of CoreOS, and its neighbours. */
 @Sampled
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "version 3.7.3";
@@ -22,9 +26,53 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected ChaosScenario<TestCluster> scenario() {
-        return EtcdScenarios.ofThree(role)
-                .edit("size 4", cluster -> cluster.resize(4))
-                .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.3"));
+        return sampled(
+                Neighbour.SECOND_RESOURCE,
+                EtcdScenarios.ofThree(role)
+                        .edit("size 4", cluster -> cluster.resize(4))
+                        .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.3")));
+    }
+
+    /** In the small sample a scenario has only one of its neighbours. */
+    private static ChaosScenario<TestCluster> sampled(Neighbour small, ChaosScenario<TestCluster> scenario) {
+        for (Neighbour other : Neighbour.values()) {
+            scenario =
+                    Samples.LARGE || other == small ? scenario : scenario.withoutNeighbour(other, "not in the sample");
+        }
+        return scenario;
+    }
+
+    /** Two replicas of the operator, and a cluster on volumes. */
+    private ChaosScenario<TestCluster> installed() {
+        return ChaosScenario.ofFixture(
+                        "etcd-installed",
+                        sim -> TestCluster.elected(sim, role).withBudgets().withStorage(),
+                        TestCluster::kubernetes)
+                .leaderElection(TestCluster.LEASE)
+                .setup((sim, cluster, choice) -> cluster.createOnVolumes(1))
+                .edit("size 2", cluster -> cluster.resize(2))
+                .eventually("the cluster is complete", TestCluster::isComplete);
+    }
+
+    private ChaosScenario<TestCluster> backedUp() {
+        return BackupScenario.of(role)
+                .withoutNeighbour(
+                        Neighbour.REFUSAL, "a single backup uses up its tries while its cluster cannot start");
+    }
+
+    /** What a snapshot has depends on when it is taken. */
+    private ChaosScenario<TestCluster> restored() {
+        return RestoreScenario.of(role).ignoreField("etcdbackups", "status.snapshot");
+    }
+
+    @Test
+    void itGetsAlongWithItsNeighboursWithAStandbyVolumesBackupsAndRestores() {
+        for (var scenario :
+                Samples.everyNth(3, List.of(sampled(Neighbour.LAGGING_STANDBY, installed()), backedUp(), restored()))) {
+            var report = chaos().neighbours(scenario.quietFor(Duration.ofMinutes(1)));
+            System.out.println(report.line());
+            assertThat(report.seeds()).isPositive();
+        }
     }
 
     @Override

@@ -7,7 +7,9 @@ import io.operatorlib.etcd.model.MemberRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.SimCallers;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +29,9 @@ final class InvariantChecks {
     /** The tokens of restores that ended before they replaced the cluster. Their members never had clients. */
     private final Set<String> cancelled = new TreeSet<>();
 
+    /** The UIDs of the EtcdClusters that neighbours have created. */
+    private final Set<String> others = new TreeSet<>();
+
     private Optional<String> restoring = Optional.empty();
 
     InvariantChecks(SimCluster cluster, EtcdModel model) {
@@ -37,12 +42,14 @@ final class InvariantChecks {
         model.begins(this::check);
     }
 
-    /** The clusters in the order in which they formed, without those of cancelled restores. */
+    /** The clusters in the order in which they formed, without those of cancelled restores and of other resources. */
     List<Long> clusters() {
-        return cancelled.isEmpty()
+        return cancelled.isEmpty() && others.isEmpty()
                 ? model.clusters()
                 : model.clusters().stream()
                         .filter(id -> !cancelled.contains(model.tokens().get(id)))
+                        .filter(id -> others.stream()
+                                .noneMatch(Objects.toString(model.tokens().get(id))::startsWith))
                         .toList();
     }
 
@@ -59,6 +66,13 @@ final class InvariantChecks {
     }
 
     private void check(LoggedRequest request) {
+        String path = "/apis/" + GROUP + "/v1/namespaces/" + request.namespace() + "/" + request.resource() + "/"
+                + request.name();
+        if (request.made()
+                && request.caller().equals(SimCallers.NEIGHBOUR.name())
+                && !path.equals(TestCluster.CLUSTERS + "/" + TestCluster.NAME)) {
+            cluster.get(path).map(Json::uid).ifPresent(others::add);
+        }
         if (request.changed() && request.name().equals(TestCluster.NAME + "-latch")) {
             bootstrapRecord().ifPresent(this::followRestore);
         }

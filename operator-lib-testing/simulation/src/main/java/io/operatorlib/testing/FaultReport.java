@@ -28,7 +28,7 @@ public sealed interface FaultReport permits HarmTable {
     /** The number of different faults that can be injected at each moment. */
     int ways();
 
-    /** The number of runs for which a fault was planned. */
+    /** The number of runs for which a fault was planned. With pairs of faults, without those that end before the second. */
     int runs();
 
     /** The number of runs in which the planned fault was injected. Every other run is among the {@link #failures}. */
@@ -51,10 +51,10 @@ public sealed interface FaultReport permits HarmTable {
     /** The time that all runs took together. */
     Duration realTime();
 
-    /** A summary in one line: how many effects or events, runs, injected faults, failures and seconds. */
+    /** A summary in one line: how many effects or events, runs, failures, injected faults and seconds. */
     default String line() {
         return String.format(
-                "%-34s seed %-4d %4d %s × %d = %5d runs%s, %d faults injected, %d failures, %6.1f s (%,d steps, %.1f simulated hours)",
+                "%-34s seed %-4d %4d %s × %d = %5d runs%s, %d failures, %d faults injected, %6.1f s (%,d steps, %.1f simulated hours)",
                 scenario(),
                 seed(),
                 moments().size(),
@@ -62,8 +62,8 @@ public sealed interface FaultReport permits HarmTable {
                 ways(),
                 runs(),
                 runs() == ways() * moments().size() ? "" : " (a sample)",
-                injected(),
                 failures().size(),
+                injected(),
                 realTime().toNanos() / 1e9,
                 steps(),
                 virtualTime().toSeconds() / 3600.0);
@@ -75,14 +75,14 @@ public sealed interface FaultReport permits HarmTable {
             return "";
         }
         String all = String.format(
-                "%-34s           %4d %s × %d = %5d runs, %d faults injected, %d failures, %6.1f s",
+                "%-34s           %4d %s × %d = %5d runs, %d failures, %d faults injected, %6.1f s",
                 "all scenarios",
                 reports.stream().mapToInt(report -> report.moments().size()).sum(),
                 reports.get(0).what(),
                 reports.get(0).ways(),
                 reports.stream().mapToInt(FaultReport::runs).sum(),
-                reports.stream().mapToInt(FaultReport::injected).sum(),
                 reports.stream().mapToInt(report -> report.failures().size()).sum(),
+                reports.stream().mapToInt(FaultReport::injected).sum(),
                 reports.stream()
                                 .mapToLong(report -> report.realTime().toMillis())
                                 .sum()

@@ -13,6 +13,7 @@ import io.operatorlib.testing.internal.api.WatchEventLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -91,6 +92,10 @@ public final class Sim implements AutoCloseable {
     /** How many of the faults of its injection point this run has injected so far. */
     int injected() {
         return effects.injected() + (watchEvents.injected() ? 1 : 0);
+    }
+
+    void retainInvariants(Set<String> names) {
+        kernel.retainChecks(names);
     }
 
     /** The seed of this run. */

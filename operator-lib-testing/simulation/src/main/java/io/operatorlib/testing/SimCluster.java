@@ -3,19 +3,29 @@ package io.operatorlib.testing;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.RoleUse;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.SimCallers;
+import io.operatorlib.testing.internal.gc.GarbageCollector;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A simulated Kubernetes cluster: an API server in memory, the operator, and a user who edits objects.
@@ -26,8 +36,6 @@ import java.util.function.Predicate;
 public final class SimCluster {
     /** The identity of an operator that may do everything. */
     public static final Caller OPERATOR = Caller.user("operator", Caller.MASTERS);
-
-    private static final Caller USER = Caller.user("user", Caller.MASTERS);
 
     /** One replica leads, and one waits. A third one would behave like the second. */
     private static final int REPLICAS = 2;
@@ -45,27 +53,53 @@ public final class SimCluster {
     private final List<LoggedRequest> mutations = new ArrayList<>();
     private final Map<String, Integer> made = new TreeMap<>();
     private final Map<String, Integer> takenAway = new TreeMap<>();
+    private final Set<String> inUse = new HashSet<>();
+    private List<KindRef> collected = List.of();
+
+    // see SimInternals
+    boolean collects;
+    final Set<String> byWorkloads = new HashSet<>();
+    UnaryOperator<String> readFilter = UnaryOperator.identity();
+    BiFunction<ApiRequest, ApiWatch, ApiWatch> watchFilter = (request, watch) -> watch;
 
     private SimCluster(Sim sim, Caller operator) {
         this.sim = sim;
         this.operator = operator;
         this.server = ApiServer.create(sim.scheduler());
         this.reader = server.as(Caller.ADMIN);
-        this.user = sim.client(server.as(USER));
+        this.user = sim.client(server.as(SimCallers.USER));
         this.roleUse = server.roleUse(operator);
         server.observe(request -> {
             if (request.mutating() && isByOperator(request)) {
                 mutations.add(request);
             }
             if (request.made()) {
-                made.merge(request.qualifiedResource(), 1, Integer::sum);
+                count(request);
             }
             if (request.verb().equals("delete")
                     && request.changed()
-                    && request.caller().equals(USER.name())) {
+                    && request.caller().equals(SimCallers.USER.name())) {
                 takenAway.merge(request.qualifiedResource(), 1, Integer::sum);
             }
         });
+    }
+
+    private void count(LoggedRequest creation) {
+        String resource = creation.qualifiedResource();
+        if (creation.caller().equals(SimCallers.WORKLOADS.name())) {
+            byWorkloads.add(resource + " " + new ResourceKey(creation.namespace(), creation.name()));
+        } else if (!creation.caller().equals(SimCallers.NEIGHBOUR.name())) {
+            made.merge(resource, 1, Integer::sum);
+        }
+        // each kind costs the garbage collector a thread, and Leases change all the time
+        if (!creation.resource().equals("leases") && inUse.add(resource)) {
+            collected = server.served().stream()
+                    .filter(kind ->
+                            inUse.contains(kind.resource()) && kind.version().equals(kind.storageVersion()))
+                    .map(kind ->
+                            new KindRef(kind.group(), kind.version(), kind.kind(), kind.plural(), kind.namespaced()))
+                    .toList();
+        }
     }
 
     /**
@@ -94,7 +128,19 @@ public final class SimCluster {
      *     Predicate)}
      */
     public void operator(Program program, Predicate<ApiRequest> counts) {
-        sim.operator(() -> server.as(operator), program, counts);
+        sim.operator(OperatorConnection::new, program, counts);
+    }
+
+    private final class OperatorConnection implements KubeApi {
+        @Override
+        public ApiResponse send(ApiRequest request) {
+            return server.handle(operator, request);
+        }
+
+        @Override
+        public ApiWatch watch(ApiRequest request) {
+            return watchFilter.apply(request, server.watch(operator, request));
+        }
     }
 
     /**
@@ -109,7 +155,29 @@ public final class SimCluster {
 
     /** Starts a program that never crashes and may do everything, for example a controller of built-in kinds. */
     public void program(String name, Program program) {
-        sim.program(name, () -> server.as(Caller.ADMIN), program);
+        program(name, Caller.ADMIN, program);
+    }
+
+    void program(String name, Caller caller, Program program) {
+        sim.program(name, () -> server.as(caller), program);
+    }
+
+    /**
+     * Starts the garbage collector, unless it runs already. It deletes objects whose owners are gone, and serves the
+     * propagation policies {@code Foreground} and {@code Orphan}. Without it, children outlive their owners.
+     *
+     * <pre>{@code
+     * scenario.setup((sim, cluster, choice) -> cluster.collectGarbage())
+     * }</pre>
+     */
+    public void collectGarbage() {
+        if (!collects) {
+            collects = true;
+            program(
+                    "garbage-collector",
+                    SimCallers.GARBAGE_COLLECTOR,
+                    ports -> new GarbageCollector(ports.kubeApi(), ports.scheduler(), () -> collected).run());
+        }
     }
 
     /** Which permissions the operator has used, and which it lacked. */
@@ -122,7 +190,10 @@ public final class SimCluster {
         return List.copyOf(mutations);
     }
 
-    /** How many objects of each resource, {@code plural.group}, were created so far, by the operator and all others. */
+    /**
+     * How many objects of each resource, {@code plural.group}, were created so far, by the operator and all others except
+     * simulated workloads and neighbours.
+     */
     public Map<String, Integer> made() {
         return new TreeMap<>(made);
     }
@@ -226,7 +297,7 @@ public final class SimCluster {
     /** The current state of an object; empty if it does not exist. */
     public Optional<JsonObject> get(String path) {
         try (var reply = reader.send(ApiRequest.of(ApiRequest.Method.GET, path))) {
-            return reply.ok() ? Optional.of(object(reply.text())) : Optional.empty();
+            return reply.ok() ? Optional.of(object(readFilter.apply(reply.text()))) : Optional.empty();
         }
     }
 

@@ -74,9 +74,10 @@ final class SimProcesses {
         next.whenCrashed(() -> {
             operators.remove(process);
             operatorRuns.remove(next);
+            Duration away = absence;
+            absence = operators.isEmpty() ? null : absence; // it is meant for all replicas
             kernel.fork(kernel.driver().process, "restart", () -> {
-                var wait = absence == null ? own.restart() : absence;
-                absence = null;
+                var wait = away == null ? own.restart() : away;
                 try {
                     kernel.driver().process.scheduler().sleep(wait);
                 } catch (InterruptedException e) {

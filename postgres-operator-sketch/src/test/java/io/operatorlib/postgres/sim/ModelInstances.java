@@ -34,6 +34,10 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     private final SimCluster cluster;
     private final PostgresModel world;
     private final Map<String, Running> byAddress = new TreeMap<>();
+
+    /** The models of the clusters that neighbours create. */
+    private final Map<String, PostgresModel> otherWorlds = new TreeMap<>();
+
     private int started;
 
     ModelInstances(Sim sim, SimCluster cluster, PostgresModel world) {
@@ -120,9 +124,12 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     }
 
     private void run(Running running, Identity me, SimPorts ports, ModelData data) throws InterruptedException {
-        var server = new ModelServer(me.name(), world, ports, data, running::alive);
+        var its = me.namespace().equals("default") && me.cluster().equals(TestCluster.NAME)
+                ? world
+                : otherWorlds.computeIfAbsent(me.namespace() + "/" + me.cluster(), any -> new PostgresModel(sim, true));
+        var server = new ModelServer(me.name(), its, ports, data, running::alive);
         running.server = server;
-        world.add(server);
+        its.add(server);
         var instance = new Instance(me, ports.environment(), server);
         running.instance = instance;
         instance.run();

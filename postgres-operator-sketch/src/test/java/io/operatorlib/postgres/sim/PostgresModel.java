@@ -35,6 +35,7 @@ final class PostgresModel {
     private OptionalLong said = OptionalLong.empty();
     private OptionalLong announced = OptionalLong.empty();
     private Optional<ModelServer> primary = Optional.empty();
+    private Optional<Duration> lastPrimaryAt = Optional.empty();
     private @Nullable ModelServer writer;
     private boolean abrupt;
     private boolean rewinds = true;
@@ -69,6 +70,12 @@ final class PostgresModel {
     /** Who takes writes, as was seen last. */
     Optional<ModelServer> primary() {
         return primary;
+    }
+
+    boolean hadPrimaryWithin(Duration time) {
+        return lastPrimaryAt
+                .filter(at -> sim.elapsed().minus(at).compareTo(time) <= 0)
+                .isPresent();
     }
 
     List<String> violations() {
@@ -249,6 +256,9 @@ final class PostgresModel {
                 "two writable primaries: "
                         + writable.stream().map(server -> server.name).toList());
         var now = writable.stream().findFirst();
+        if (now.isPresent()) {
+            lastPrimaryAt = Optional.of(sim.elapsed());
+        }
         if (!now.equals(primary)) {
             primary = now;
             sim.changed();

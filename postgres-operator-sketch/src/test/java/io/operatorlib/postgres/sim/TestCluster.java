@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.postgres.BothVersions;
 import io.operatorlib.postgres.PostgresOperator;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.InstallManifestRbac;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * A simulated cluster with the PostgreSQL operator, a kubelet, and instances on the model of PostgreSQL; the rules that
@@ -29,6 +32,7 @@ import java.util.TreeSet;
 final class TestCluster {
     static final String NAME = "db";
     static final String PODS = "/api/v1/namespaces/default/pods";
+    static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/postgres-operator/leases/postgres-operator";
     static final String CLUSTERS = "/apis/postgres.operatorlib.io/v1beta1/namespaces/default/postgresclusters";
 
     /** Longer than a delayed restart, a Lease, a back-off and a copy one after the other. */
@@ -60,6 +64,35 @@ final class TestCluster {
     }
 
     TestCluster(Sim sim, InstallManifestRbac role) {
+        this(
+                sim,
+                role,
+                (cluster, instances) -> cluster.operator(ports ->
+                        PostgresOperator.create(instances.asking(ports)).start(ports.environment())));
+    }
+
+    /** A cluster with two replicas of the operator. */
+    static TestCluster elected(Sim sim, InstallManifestRbac role) {
+        var election = LeaderElection.lease("postgres-operator").namespace("postgres-operator");
+        return new TestCluster(
+                sim,
+                role,
+                (cluster, instances) -> cluster.replicas(ports -> PostgresOperator.create(instances.asking(ports))
+                        .leaderElection(election.identity(ports.incarnation()))
+                        .start(ports.environment())));
+    }
+
+    /** A cluster whose API server converts between the versions of the resource. */
+    static TestCluster converting(Sim sim, InstallManifestRbac role) {
+        return new TestCluster(sim, role, (cluster, instances) -> {
+            cluster.server().webhooks(BothVersions.webhooks());
+            cluster.operator(
+                    ports -> BothVersions.operator(instances.asking(ports)).start(ports.environment()));
+        });
+    }
+
+    /** @param operator starts the operator */
+    private TestCluster(Sim sim, InstallManifestRbac role, BiConsumer<SimCluster, ModelInstances> operator) {
         this.sim = sim;
         cluster = role.cluster(sim);
         world = new PostgresModel(sim, true);
@@ -77,8 +110,7 @@ final class TestCluster {
                 KubeletSettings.ofNode("node").events(false).backoff(Duration.ofMillis(500), Duration.ofSeconds(5));
         cluster.program(
                 "kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), containers, settings).run());
-        cluster.operator(
-                ports -> PostgresOperator.create(instances.asking(ports)).start(ports.environment()));
+        operator.accept(cluster, instances);
     }
 
     private void hear(LoggedRequest request) {

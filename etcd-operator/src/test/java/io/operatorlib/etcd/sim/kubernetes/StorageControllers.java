@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.kubernetes;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class StorageControllers {
     }
 
     private static List<KindRef> garbageCollected(SimCluster kubernetes) {
+        if (SimInternals.collectsGarbage(kubernetes)) {
+            return List.of(); // beside a collector of all kinds, this one would end an orphaning too early
+        }
         return kubernetes.server().served().stream()
                 .filter(kind -> GARBAGE_COLLECTED.contains(kind.plural()))
                 .map(kind -> new KindRef(kind.group(), kind.version(), kind.kind(), kind.plural(), kind.namespaced()))

@@ -1,14 +1,14 @@
 package io.operatorlib.testing.chaos;
 
-import io.operatorlib.testing.Sim;
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimProcess;
 import io.operatorlib.testing.chaos.Fault.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -80,7 +80,10 @@ final class BuiltInFaults {
                     return () -> sim.end(old);
                 }),
                 Fault.<W, SimProcess>onAny(
-                        "the operator crashes", Kind.OPERATOR, (sim, world) -> sim.operators(), (world, replica, choice) -> {
+                        "the operator crashes",
+                        Kind.OPERATOR,
+                        (sim, world) -> sim.operators(),
+                        (world, replica, choice) -> {
                             replica.crash();
                             return true;
                         }),

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -218,6 +219,25 @@ public final class Chaos {
         return playEach(check, () -> EditSchedules.overtaking(scenario));
     }
 
+    /**
+     * Runs the scenario beside each {@link Neighbour}, without faults and with a garbage collector. The neighbours are
+     * derived from what the operator does in a run without them. The operator must change nothing of others, come to rest,
+     * report a lasting refusal in a condition, leave nothing behind, and make nothing twice.
+     *
+     * <pre>{@code
+     * ChaosReport report = chaos.neighbours(scenario);
+     * System.out.println(report.table());
+     * }</pre>
+     *
+     * <p>{@link #every} takes a sample of each neighbour's runs. {@link ChaosReport#missing} names the neighbours that did
+     * not occur, with the reason.
+     *
+     * @throws ChaosFailure if a run failed; it describes the first failure beside each neighbour
+     */
+    public ChaosReport neighbours(ChaosScenario<?> scenario) {
+        return new NeighbourRuns<>(scenario, settings.every(), settings.folder()).play();
+    }
+
     private ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
         var all = replayedSeed(check.name())
                 .flatMap(seed -> storedSchedule())
@@ -265,27 +285,35 @@ public final class Chaos {
     private ChaosReport playAll(Check<?> check, List<Run> runs) {
         var scheduler = new RealScheduler();
         long began = scheduler.nanoTime();
-        var next = new AtomicInteger();
         var played = new ConcurrentSkipListMap<Integer, Played>();
-        var workers = new ArrayList<Scheduler.Task>();
-        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            workers.add(scheduler.fork("chaos-" + i, () -> {
-                for (int run = next.getAndIncrement(); run < runs.size(); run = next.getAndIncrement()) {
-                    var one = play(check, runs.get(run).seed(), runs.get(run).schedule());
-                    played.put(run, one);
-                    if (one.result().failure().isPresent()) {
-                        next.set(runs.size());
-                    }
-                }
-            }));
-        }
-        workers.forEach(Chaos::join);
+        inParallel(runs.size(), run -> {
+            var one = play(check, runs.get(run).seed(), runs.get(run).schedule());
+            played.put(run, one);
+            return one.result().failure().isEmpty();
+        });
         for (var one : played.values()) {
             if (one.result().failure().isPresent()) {
                 throw ChaosFailure.of(check, one, settings.folder());
             }
         }
         return report(check.scenario(), List.copyOf(played.values()), Duration.ofNanos(scheduler.nanoTime() - began));
+    }
+
+    /** Runs the numbers from 0, on as many threads as there are processors, until one returns false. */
+    static void inParallel(int count, IntPredicate run) {
+        var scheduler = new RealScheduler();
+        var next = new AtomicInteger();
+        var workers = new ArrayList<Scheduler.Task>();
+        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+            workers.add(scheduler.fork("chaos-" + i, () -> {
+                for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
+                    if (!run.test(number)) {
+                        next.set(count);
+                    }
+                }
+            }));
+        }
+        workers.forEach(Chaos::join);
     }
 
     /** The result of a seed. */
@@ -308,7 +336,7 @@ public final class Chaos {
     }
 
     /** The seed in {@link #REPLAY}, if the option names this check. */
-    private static Optional<Long> replayedSeed(String name) {
+    static Optional<Long> replayedSeed(String name) {
         var replay = System.getProperty(REPLAY, "");
         int slash = replay.lastIndexOf('/');
         if (!replay.isEmpty() && (slash < 0 || !replay.substring(slash + 1).matches("-?\\d+"))) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Thrown when a random run of a chaos test failed. The message says what happened instead of the expected, which steps are
+ * Thrown when a run of a chaos test failed. The message says what happened instead of the expected, which steps are
  * enough to reproduce it, and how to replay them.
  */
 public final class ChaosFailure extends AssertionError {
@@ -21,7 +21,7 @@ public final class ChaosFailure extends AssertionError {
     /** Lines with steps in the message, so that the replay command is among its first ten lines. */
     private static final int STEPS = 4;
 
-    private ChaosFailure(String message) {
+    ChaosFailure(String message) {
         super(message);
     }
 
@@ -74,7 +74,7 @@ public final class ChaosFailure extends AssertionError {
         return new ChaosFailure(String.join("\n", text));
     }
 
-    private static List<String> last(List<String> events) {
+    static List<String> last(List<String> events) {
         return events.subList(Math.max(0, events.size() - EVENTS), events.size());
     }
 }

@@ -5,11 +5,15 @@ import com.google.gson.JsonParser;
 import io.operatorlib.testing.Program;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.internal.api.Wildcard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -68,6 +72,8 @@ public final class ChaosScenario<W> {
         abstract List<String> ignoredEffects();
 
         abstract List<Consumer<W>> cleanups();
+
+        abstract Map<Neighbour, String> absentNeighbours();
 
         @Value.Default
         Exclusions exclusions() {
@@ -294,6 +300,20 @@ public final class ChaosScenario<W> {
         return new ChaosScenario<>(parts.withExclusions(parts.exclusions().withObjects(resource, name)));
     }
 
+    /**
+     * Leaves a neighbour out of {@link Chaos#neighbours}.
+     *
+     * @param reason why the operator cannot meet it, or need not get along with it; the report repeats it
+     */
+    public ChaosScenario<W> withoutNeighbour(Neighbour neighbour, String reason) {
+        if (reason.isBlank()) {
+            throw new IllegalArgumentException("give the reason why the scenario has no neighbour " + neighbour);
+        }
+        var absent = new TreeMap<>(parts.absentNeighbours());
+        absent.put(neighbour, reason);
+        return new ChaosScenario<>(parts.withAbsentNeighbours(absent));
+    }
+
     /** Releases what the fixture holds outside the simulation, such as a server, after each run, even a failed one. */
     public ChaosScenario<W> cleanup(Consumer<W> action) {
         return new ChaosScenario<>(parts.withCleanups(plus(parts.cleanups(), action)));
@@ -321,6 +341,23 @@ public final class ChaosScenario<W> {
                     }
                 }));
         return world;
+    }
+
+    /** This scenario with something more to do as soon as its fixture is built. */
+    ChaosScenario<W> afterFixture(BiConsumer<Sim, SimCluster> action) {
+        return new ChaosScenario<>(parts.withFixture(sim -> {
+            W world = parts.fixture().apply(sim);
+            action.accept(sim, cluster(world));
+            return world;
+        }));
+    }
+
+    Optional<String> whyWithout(Neighbour neighbour) {
+        return Optional.ofNullable(parts.absentNeighbours().get(neighbour));
+    }
+
+    boolean ignoresEffect(String effect) {
+        return parts.ignoredEffects().stream().anyMatch(pattern -> effect.matches(Wildcard.regex(pattern)));
     }
 
     void end(W world) {

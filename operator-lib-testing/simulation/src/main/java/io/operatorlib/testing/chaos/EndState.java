@@ -1,13 +1,16 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.testing.internal.RandomKeys;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
+import io.operatorlib.testing.internal.neighbours.Marks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,6 +52,12 @@ record EndState(
             "clusterIPs",
             "nodePort");
 
+    /** What the controllers of workloads derive from earlier pod templates, and from sidecars in them. */
+    private static final Set<String> REVISIONS = Set.of(
+            ".metadata.annotations.deployment.kubernetes.io/revision",
+            ".status.currentRevision",
+            ".status.updateRevision");
+
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d.*");
 
     /** The current state of a cluster. */
@@ -59,10 +68,14 @@ record EndState(
         for (ServedKind kind : cluster.server().served()) {
             if (!IGNORED.contains(kind.plural()) && kind.version().equals(kind.storageVersion())) {
                 for (JsonObject object : cluster.list(ClusterDiagnosis.collection(kind))) {
-                    if (!excluded.hasObject(kind.resource(), Json.text(object, "metadata", "name"))) {
+                    if (!excluded.hasObject(kind.resource(), Json.text(object, "metadata", "name"))
+                            && !SimInternals.isByWorkloads(cluster, kind.resource(), Json.key(object))) {
                         var leaves = new TreeMap<String, String>();
                         flatten("", object, leaves);
                         leaves.keySet().removeIf(path -> excluded.hasField(kind.resource(), path.substring(1)));
+                        if (kind.group().equals("apps")) {
+                            leaves.keySet().removeAll(REVISIONS);
+                        }
                         objects.put(kind.resource() + " " + name(object), leaves);
                     }
                     uids.add(object.getAsJsonObject("metadata").get("uid").getAsString());
@@ -70,7 +83,7 @@ record EndState(
                 }
             }
         }
-        // the garbage collector of a real cluster deletes these, and a simulated cluster has none
+        // the garbage collector deletes these, and a simulated cluster need not have one
         objects.keySet().removeIf(object -> {
             Set<String> all = owners.getOrDefault(object, Set.of());
             return !all.isEmpty() && Collections.disjoint(all, uids);
@@ -197,7 +210,7 @@ record EndState(
             var expected = others.get(0).get(path);
             boolean agreed = others.stream().allMatch(other -> Objects.equals(expected, other.get(path)));
             boolean wrong = agreed && !Objects.equals(expected, mine.get(path));
-            if (wrong && !(expected == null && keys.isRandom(path))) {
+            if (wrong && !Marks.areIn(mine.getOrDefault(path, "")) && !(expected == null && keys.isRandom(path))) {
                 differences.add(object + ": " + path.substring(1) + " is " + shown(mine.get(path)) + " instead of "
                         + shown(expected));
             }

@@ -29,7 +29,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The seven guidelines for operators that CoreOS published in 2016, as seven tests. A subclass provides its operator by
+ * The seven guidelines for operators that CoreOS published in 2016, as seven tests, and a test beside each {@link Neighbour}. A subclass provides its operator by
  * {@link #scenario}. A guideline that needs more than the subclass provides is skipped as <em>not proven</em>.
  *
  * @param <W> the fixture of the scenario
@@ -100,7 +100,7 @@ public abstract class OperatorContract<W> {
         return List.of();
     }
 
-    /** The settings of the last test. {@link Chaos#SEEDS} overrides the number of seeds. */
+    /** The settings of the tests with faults and neighbours. {@link Chaos#SEEDS} overrides the number of seeds. */
     protected Chaos chaos() {
         return Chaos.of(Integer.getInteger(Chaos.SEEDS, 10));
     }
@@ -224,6 +224,14 @@ public abstract class OperatorContract<W> {
         require(crashes.runs() > 0, "the operator wrote nothing");
         require(hidden.runs() > 0, "the operator received no watch events");
         require(report.seeds() > 0, "no seed was run");
+    }
+
+    @Test
+    void itGetsAlongWithItsNeighbours() {
+        var report = chaos().neighbours(scenario());
+        if (report.seeds() == 0) {
+            throw notProven("no neighbour occurred: " + report.missing());
+        }
     }
 
     /** A test with a fixture whose expectations are true. */

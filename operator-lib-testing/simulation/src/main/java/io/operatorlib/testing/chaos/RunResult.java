@@ -7,7 +7,9 @@ import io.operatorlib.testing.internal.MutedLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,20 +63,43 @@ record RunResult(Optional<Failure> failure, List<String> events, Duration simula
      */
     static <W> RunResult of(Check<W> check, long seed, Schedule schedule, @Nullable Consumer<String> sink) {
         try (var run = new ScenarioRun<>(check.scenario())) {
-            return MutedLogs.during(() -> of(check, run, seed, schedule, sink));
+            return of(
+                    run,
+                    seed,
+                    sink,
+                    () -> run.difference(check),
+                    (sim, coverage) -> run.compare(check, schedule, run.play(sim, schedule, coverage)));
         }
     }
 
-    private static <W> RunResult of(
-            Check<W> check, ScenarioRun<W> run, long seed, Schedule schedule, @Nullable Consumer<String> sink) {
+    /**
+     * Runs something in a new simulation, and catches its failure.
+     *
+     * @param difference the first difference from runs without faults, after a failure
+     */
+    static RunResult of(
+            ScenarioRun<?> run,
+            long seed,
+            @Nullable Consumer<String> sink,
+            Supplier<String> difference,
+            BiConsumer<Sim, FaultCoverage> body) {
+        return MutedLogs.during(() -> caught(run, seed, sink, difference, body));
+    }
+
+    private static RunResult caught(
+            ScenarioRun<?> run,
+            long seed,
+            @Nullable Consumer<String> sink,
+            Supplier<String> difference,
+            BiConsumer<Sim, FaultCoverage> body) {
         Optional<Failure> failure = Optional.empty();
         var coverage = new FaultCoverage();
         var sim = sink == null ? Sim.seeded(seed) : Sim.logged(seed, sink);
         try {
-            run.compare(check, schedule, run.play(sim, schedule, coverage));
+            body.accept(sim, coverage);
         } catch (RuntimeException | AssertionError e) {
             // finding the difference takes more runs, and only the logged run is reported
-            failure = Optional.of(Failure.of(e, sink == null ? "" : run.difference(check), run.lastChange()));
+            failure = Optional.of(Failure.of(e, sink == null ? "" : difference.get(), run.lastChange()));
         }
         var events = sim.lastEvents();
         try {

@@ -89,7 +89,8 @@ final class ScenarioRun<W> implements AutoCloseable {
                 if (!scenario.editNames().contains(step.name())) {
                     coverage.planned(
                             step.name(),
-                            !(end instanceof Fault.Ending known) || known.injected().getAsBoolean());
+                            !(end instanceof Fault.Ending known)
+                                    || known.injected().getAsBoolean());
                 }
             }
         }
@@ -197,6 +198,11 @@ final class ScenarioRun<W> implements AutoCloseable {
         }
     }
 
+    /** Compares the current state with runs that have the edits so far. */
+    void compare(Check<W> check, W world) {
+        check.requireAsWithoutFaults(state(world), edited, false);
+    }
+
     /**
      * Begins a step, and returns what ends it.
      *
@@ -227,8 +233,13 @@ final class ScenarioRun<W> implements AutoCloseable {
 
     /** Makes one edit, and waits until the expectations are true. */
     void edit(Sim sim, W world, String name) {
-        var unused = begin(sim, world, step(name), List.of());
+        beginEdit(sim, world, name);
         converge(sim, world);
+    }
+
+    /** Makes one edit, and does not wait. */
+    void beginEdit(Sim sim, W world, String name) {
+        var unused = begin(sim, world, step(name), List.of());
     }
 
     /** Builds the fixture, and waits until the expectations are true. */
@@ -239,7 +250,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         return world;
     }
 
-    private W build(Sim sim) {
+    W build(Sim sim) {
         W world = scenario.begin(sim);
         present = world;
         OrphanCheck.in(sim, scenario.cluster(world));
@@ -268,7 +279,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                         : "");
     }
 
-    private void setUp(Sim sim, W world) {
+    void setUp(Sim sim, W world) {
         var choices = step("begin").choices();
         scenario.setup().forEach(action -> action.on(sim, world, choices));
     }
@@ -278,7 +289,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         sim.eventually(scenario.convergence(), scenario.expected(), () -> scenario.isAsExpected(world));
     }
 
-    private EndState finish(Sim sim, W world) {
+    EndState finish(Sim sim, W world) {
         converge(sim, world);
         sim.pass(SETTLED);
         if (scenario.hasPeriodicWork()) {

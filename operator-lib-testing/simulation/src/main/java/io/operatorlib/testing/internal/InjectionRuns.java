@@ -1,7 +1,5 @@
 package io.operatorlib.testing.internal;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.ToIntFunction;
 import io.operatorlib.testing.CrashPair;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InjectionPoint;
@@ -18,9 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ public final class InjectionRuns {
     public static final String REPLAY = "operatorlib.sim.replay";
 
     /** The system property that injects faults at every n-th point only, for a quick check. The report then says so. */
-    static final String EVERY = "operatorlib.sim.every";
+    public static final String EVERY = "operatorlib.sim.every";
 
     /** Failures that a report describes: more of them rarely have another cause. */
     public static final int DESCRIBED = 3;

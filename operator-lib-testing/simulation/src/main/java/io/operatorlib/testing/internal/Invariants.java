@@ -13,6 +13,7 @@ public final class Invariants {
     public static final String SAME_CREATIONS = "no more objects are created than without faults";
     public static final String NO_ORPHANS = "nothing is created for a deleted owner";
     public static final String ONE_LEADER = "only the leader writes";
+    public static final String GOOD_NEIGHBOUR = "the operator gets along with its neighbours";
     public static final String PERMISSIONS = "the operator has the permissions that it needs";
 
     private Invariants() {}

@@ -5,6 +5,7 @@ import io.operatorlib.testing.SimulationFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -98,6 +99,11 @@ public final class Kernel {
     /** Adds an invariant. It is checked between two steps whenever something has changed. */
     public void check(String name, Runnable body) {
         checks.add(name, body);
+    }
+
+    /** Ends all invariants but those with these names. */
+    public void retainChecks(Set<String> names) {
+        checks.retain(names);
     }
 
     /** Records an exception that a program threw and a library caught. */

@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal;
 import io.operatorlib.testing.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ final class RunChecks {
     /** Adds an invariant. */
     void add(String name, Runnable body) {
         invariants.add(new Check(name, body));
+    }
+
+    /** Ends all invariants but those with these names. */
+    void retain(Set<String> names) {
+        invariants.removeIf(check -> !names.contains(check.name()));
     }
 
     /** Sets the condition that the driver waits for; null if it waits for none. */

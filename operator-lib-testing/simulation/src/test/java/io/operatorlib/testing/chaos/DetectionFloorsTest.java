@@ -1,9 +1,9 @@
 package io.operatorlib.testing.chaos;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.FaultReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,7 +60,17 @@ class DetectionFloorsTest {
     }
 
     /** Of the schedules of {@link Chaos#freshStarts} and of {@link Chaos#overtakingEdits}, how many at least find a bug. */
-    private static final Map<String, Integer> EDIT_FLOORS = Map.of("keeps a disabled object", 3, "never removes a key", 4, "reads a field at creation only", 4, "marks the newer spec as rolled out", 7, "cleans up by the newer spec", 6);
+    private static final Map<String, Integer> EDIT_FLOORS = Map.of(
+            "keeps a disabled object",
+            3,
+            "never removes a key",
+            4,
+            "reads a field at creation only",
+            4,
+            "marks the newer spec as rolled out",
+            7,
+            "cleans up by the newer spec",
+            6);
 
     static List<EditBugsTest.Bug> editBugs() {
         var all = new ArrayList<>(EditBugsTest.afterAnyEdit());
@@ -72,12 +82,17 @@ class DetectionFloorsTest {
     @MethodSource("editBugs")
     void enoughSchedulesOfEditsFindTheBug(EditBugsTest.Bug bug) {
         var scenario = bug.scenario(false);
-        boolean fresh = EditBugsTest.afterAnyEdit().stream().anyMatch(other -> other.name().equals(bug.name()));
+        boolean fresh = EditBugsTest.afterAnyEdit().stream()
+                .anyMatch(other -> other.name().equals(bug.name()));
         var check = new Check<>(
-                bug.name(), scenario, List.of(fresh ? FaultFreeRuns.Timing.BEFORE_START : FaultFreeRuns.Timing.SETTLED));
+                bug.name(),
+                scenario,
+                List.of(fresh ? FaultFreeRuns.Timing.BEFORE_START : FaultFreeRuns.Timing.SETTLED));
         var schedules = fresh ? EditSchedules.sequences(scenario) : EditSchedules.overtaking(scenario);
         long found = schedules.stream()
-                .filter(schedule -> RunResult.of(check, EditSchedules.SEED, schedule, null).failure().isPresent())
+                .filter(schedule -> RunResult.of(check, EditSchedules.SEED, schedule, null)
+                        .failure()
+                        .isPresent())
                 .count();
         System.out.println(bug + ": " + found + " of " + schedules.size());
         assertThat(found).isGreaterThanOrEqualTo(Objects.requireNonNull(EDIT_FLOORS.get(bug.name()), "a floor"));

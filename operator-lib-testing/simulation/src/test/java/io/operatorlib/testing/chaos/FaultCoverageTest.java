@@ -46,7 +46,7 @@ class FaultCoverageTest {
         assertThat(coverage.table(faults).lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "0 faults planned, 0 injected",
-"during create delete replace ring bell injected",
+                        "during create delete replace ring bell injected",
                         "the whole run 1 - 1 -",
                         "asleep a 1 a b 0 of 0",
                         "drowsy - - - b 0 of 0",

@@ -3,9 +3,11 @@ package io.operatorlib.testing.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -108,6 +110,18 @@ class OperatorContractTest {
         white.guideline5_theApplicationRunsOnWithoutIt();
         assertThatThrownBy(white::guideline6_usersDeclareAVersionAndItOrchestratesTheUpgrade)
                 .hasMessageContaining("the application serves");
+    }
+
+    @Test
+    void allReplicasStayAwayWhileTheApplicationMustGoOn() {
+        try (var sim = Sim.seeded(1)) {
+            var unused = new ScenarioRun<>(BuggyOperator.SOUND.elected()).start(sim);
+            sim.crash(Duration.ofMinutes(2));
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(sim.operators()).isEmpty();
+            sim.pass(Duration.ofMinutes(2));
+            assertThat(sim.operators()).hasSize(2);
+        }
     }
 
     @Test

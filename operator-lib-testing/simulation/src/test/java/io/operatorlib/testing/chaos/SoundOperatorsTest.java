@@ -1,12 +1,12 @@
 package io.operatorlib.testing.chaos;
 
-import io.kubernetes.client.openapi.models.V1ConfigMap;
 import static io.operatorlib.testing.chaos.Shops.failureOf;
 import static io.operatorlib.testing.chaos.Shops.themed;
 import static io.operatorlib.testing.chaos.Shops.withPage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;

@@ -6,6 +6,7 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.gc.GarbageCollector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +84,17 @@ public final class ClusterControllers {
         return Operator.named("kube-controller-manager")
                 .controller(new Jobs().controller())
                 .controller(new CronJobs().controller())
+                .start(OperatorEnvironment.of(kubeApi, scheduler));
+    }
+
+    /** Starts only the controllers of workloads, and one that reports their pods as ready or succeeded without a kubelet. */
+    public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler) {
+        return Operator.named("kube-controller-manager")
+                .controller(ReplicaSets.controller().workers(1))
+                .controller(new Deployments().controller().workers(1))
+                .controller(new StatefulSets().controller().workers(1))
+                .controller(new Jobs().controller().workers(1))
+                .controller(PretendedPods.controller().workers(1))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ControllerRevision;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -8,13 +9,17 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Keeps the numbered pods of a StatefulSet, each with its own claims.
@@ -34,6 +39,16 @@ final class StatefulSets {
                 .owns(V1Pod.class)
                 .owns(V1ControllerRevision.class)
                 .watches(
+                        V1Pod.class,
+                        (set, pod) -> isOrphanOf(set.meta(), pod)
+                                && Pods.selected(set.spec().getSelector(), pod)
+                                && StatefulPods.ordinal(set.meta().name(), pod) >= 0)
+                .watches(
+                        V1ControllerRevision.class,
+                        (set, revision) -> isOrphanOf(set.meta(), revision)
+                                && Objects.toString(revision.getMetadata().getName())
+                                        .matches(Pattern.quote(set.meta().name()) + "-\\w+"))
+                .watches(
                         V1PersistentVolumeClaim.class,
                         (set, claim) -> set.meta()
                                         .namespace()
@@ -48,6 +63,11 @@ final class StatefulSets {
         var plan = Plan.of(status(seen, pods, known));
         if (seen.deleting()) {
             return plan;
+        }
+        List<KubernetesObject> orphans = new ArrayList<>(seen.watched(V1Pod.class));
+        orphans.addAll(seen.watched(V1ControllerRevision.class));
+        if (!orphans.isEmpty()) {
+            return adopt(plan, seen, orphans);
         }
         for (V1ControllerRevision missing : known.missing()) {
             plan = plan.create(missing);
@@ -96,6 +116,23 @@ final class StatefulSets {
             }
         }
         return settled || !ordered ? update(plan, seen, pods, known, first, end) : plan;
+    }
+
+    private static boolean isOrphanOf(Meta set, KubernetesObject object) {
+        var meta = object.getMetadata();
+        return set.namespace().equals(meta.getNamespace())
+                && meta.getDeletionTimestamp() == null
+                && (meta.getOwnerReferences() == null
+                        || meta.getOwnerReferences().isEmpty());
+    }
+
+    /** Takes over what a former StatefulSet of this name has left, which was deleted with the policy {@code Orphan}. */
+    private static Plan<V1StatefulSetStatus> adopt(
+            Plan<V1StatefulSetStatus> plan, Observed<?, ?> seen, List<KubernetesObject> orphans) {
+        for (KubernetesObject orphan : orphans) {
+            plan = plan.patch(orphan, Map.of("metadata", Map.of("ownerReferences", List.of(seen.ownerReference()))));
+        }
+        return plan;
     }
 
     private static boolean isOutside(String set, V1Pod pod, int first, int end) {

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster.kubelet;
 
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.neighbours.Marks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,6 +70,24 @@ public final class ModelContainers<F> implements ContainerRuntime {
             UnaryOperator<String> names,
             IntConsumer ended) {}
 
+    /** The sidecar that a neighbour injects, which no model knows. It does nothing until it is ended. */
+    private record Sidecar(IntConsumer ended) implements Program {
+        @Override
+        public void terminate() {
+            ended.accept(0);
+        }
+
+        @Override
+        public void kill() {
+            ended.accept(Exit.SIGKILL);
+        }
+
+        @Override
+        public ProbeResult probe(ProbeAction.Http action) {
+            return new ProbeResult(true, "");
+        }
+    }
+
     private record Present(Container container, Program program, Instant startedAt) {}
 
     private final Programs<F> programs;
@@ -108,7 +127,9 @@ public final class ModelContainers<F> implements ContainerRuntime {
 
     @Override
     public Optional<Image> image(String name) {
-        return programs.image(name);
+        return name.equals(Marks.SIDECAR_IMAGE)
+                ? Optional.of(new Image("model/" + name, List.of("proxy"), List.of()))
+                : programs.image(name);
     }
 
     @Override
@@ -137,12 +158,14 @@ public final class ModelContainers<F> implements ContainerRuntime {
     public void start(Container container) {
         var sandbox = Optional.ofNullable(sandboxes.get(container.podUid()))
                 .orElseThrow(() -> refused("pod " + container.podUid() + " was not prepared"));
-        var program = programs.start(new Start<>(
+        var start = new Start<>(
                 sandbox,
                 container,
                 path -> folders.computeIfAbsent(key(sandbox, container, path), key -> empty.get()),
                 host -> resolve(sandbox, host),
-                code -> ended(container.id(), code)));
+                code -> ended(container.id(), code));
+        var program =
+                container.image().endsWith(Marks.SIDECAR_IMAGE) ? new Sidecar(start.ended()) : programs.start(start);
         containers.put(container.id(), new Present(container, program, scheduler.now()));
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal.api;
 
-import java.util.regex.Pattern;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Crashed;
@@ -17,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,8 @@ public final class Effects {
     /** The most effects that a report names. */
     private static final int SHOWN = 5;
 
-    private static final Pattern REPORT = Pattern.compile("[A-Z]+ /[^?]*/(status|events(/[^/?]+)?)(\\?.*)?");
+    private static final Pattern REPORT =
+            Pattern.compile("[A-Z]+ /[^?]*/(status|selfsubjectaccessreviews|events(/[^/?]+)?)(\\?.*)?");
 
     private final Kernel kernel;
     private final List<CrashPoint> points;
@@ -94,8 +95,7 @@ public final class Effects {
      * @param relevant which of its writes count as effects
      */
     public Effects shared(Predicate<ApiRequest> relevant) {
-        return new Effects(
-                kernel, points, tried, done, excused, injections, observers, counts.and(relevant), repeated);
+        return new Effects(kernel, points, tried, done, excused, injections, observers, counts.and(relevant), repeated);
     }
 
     /** Faults that are injected at some of the next effects. */
@@ -156,9 +156,8 @@ public final class Effects {
 
     /** How many of the crash points have been reached. */
     public int injected() {
-        return (int) points.stream()
-                .filter(point -> point.effect() <= done.size())
-                .count();
+        return (int)
+                points.stream().filter(point -> point.effect() <= done.size()).count();
     }
 
     /** Records the answer of an external system. */
@@ -214,7 +213,7 @@ public final class Effects {
         requireNoneDuring(run, effect -> false);
     }
 
-    /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status and Events. */
+    /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status, Events, and questions about permissions. */
     public void requireOnlyReportsDuring(Runnable run) {
         requireNoneDuring(run, REPORT.asMatchPredicate());
     }

@@ -1,8 +1,5 @@
 package io.operatorlib.testing.internal.api;
 
-import java.util.function.Predicate;
-import java.util.HashMap;
-import java.util.Map;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
@@ -11,9 +8,12 @@ import io.operatorlib.testing.internal.Kernel;
 import io.operatorlib.testing.internal.ProcessRun;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** The simulated network between one program and the API server, with the faults that are active in it. */
 public final class Network {
@@ -149,13 +149,15 @@ public final class Network {
     boolean watchesEnd() {
         return !hitting(fault -> fault instanceof ApiFault.CutWatches
                         || fault instanceof ApiFault.Partition
-                        || fault instanceof ApiFault.Down).isEmpty();
+                        || fault instanceof ApiFault.Down)
+                .isEmpty();
     }
 
     /** What a gateway returns instead of the server's response to a request that the server has carried out. */
     Optional<ApiResponse> replacement(ApiRequest request) {
         return hitting(fault -> fault instanceof ApiFault.GatewayTimeouts late
-                        && late.which().test(request)).stream()
+                        && late.which().test(request))
+                .stream()
                 .findFirst()
                 .map(fault ->
                         ErrorStatus.response(504, "Timeout", "request did not complete within requested timeout"));
@@ -164,12 +166,14 @@ public final class Network {
     /** Whether the server's response to a request is lost. */
     boolean loses(ApiRequest request) {
         return !hitting(fault -> fault instanceof ApiFault.LoseReplies lose
-                        && lose.which().test(request)).isEmpty();
+                        && lose.which().test(request))
+                .isEmpty();
     }
 
     /** Whether nothing comes through watches now. */
     boolean watchesAreFrozen() {
-        return skipsEvents() || !hitting(fault -> fault instanceof ApiFault.FreezeWatches).isEmpty();
+        return skipsEvents()
+                || !hitting(fault -> fault instanceof ApiFault.FreezeWatches).isEmpty();
     }
 
     /** Whether the open watches never deliver the events of now. */
@@ -186,7 +190,8 @@ public final class Network {
 
     /** The delay of watch events. */
     Duration lag() {
-        return hitting(fault -> fault instanceof ApiFault.LagWatches).stream().map(fault -> ((ApiFault.LagWatches) fault).time())
+        return hitting(fault -> fault instanceof ApiFault.LagWatches).stream()
+                .map(fault -> ((ApiFault.LagWatches) fault).time())
                 .reduce(Duration.ZERO, Duration::plus);
     }
 

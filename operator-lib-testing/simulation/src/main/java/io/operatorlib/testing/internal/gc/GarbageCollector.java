@@ -1,4 +1,4 @@
-package io.operatorlib.testing.cluster.controllers;
+package io.operatorlib.testing.internal.gc;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>An owner is its UID: an owner of the same name with another UID is no owner.
+ *   <li>An owner in another namespace is no owner. A cluster-scoped object with an owner of a namespaced kind is kept.
  *   <li>An owner that was not seen is asked for at the API before anything is deleted for its absence.
  *   <li>What has one owner left is kept, and loses its references to the others.
  * </ul>
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Every change costs a look at all objects in memory: right for thousands of objects, not for millions.
  */
-final class GarbageCollector {
+public final class GarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
 
     /** How late, at the most, a new kind is followed, and what failed is tried again. */
@@ -75,19 +76,22 @@ final class GarbageCollector {
 
     private volatile boolean stopped;
 
-    GarbageCollector(KubeApi kubeApi, Scheduler scheduler, Supplier<List<KindRef>> kinds) {
+    /** @param kinds the kinds that are to be collected now */
+    public GarbageCollector(KubeApi kubeApi, Scheduler scheduler, Supplier<List<KindRef>> kinds) {
         this.client = new KubeClient(kubeApi);
         this.scheduler = scheduler;
         this.kinds = kinds;
         this.gate = scheduler.gate();
     }
 
-    void stop() {
+    /** Ends {@link #run}. */
+    public void stop() {
         stopped = true;
         gate.open();
     }
 
-    void run() {
+    /** Collects until it is stopped. */
+    public void run() {
         try {
             while (!stopped) {
                 long ticket = gate.ticket();
@@ -217,7 +221,7 @@ final class GarbageCollector {
 
     private List<OwnedObject> dependents(OwnedObject owner) {
         return objects.values().stream()
-                .filter(object -> object.ownedBy(owner.uid()))
+                .filter(object -> object.ownedBy(owner.uid()) && owner.canOwn(object))
                 .toList();
     }
 
@@ -249,12 +253,16 @@ final class GarbageCollector {
     }
 
     private boolean exists(OwnedObject object, OwnedObject.Owner owner) {
-        if (objects.containsKey(owner.uid())) {
+        OwnedObject known = objects.get(owner.uid());
+        if (known != null && known.canOwn(object)) {
             return true;
         }
         KindRef kind = byKind.get(owner.apiVersion() + "/" + owner.kind());
         if (kind == null) {
             return true; // its kind is not served now, and may come back with its objects
+        }
+        if (kind.namespaced() && !object.kind().namespaced()) {
+            return true; // there is no namespace in which to look for it
         }
         var key = new ResourceKey(kind.namespaced() ? object.key().namespace() : "", owner.name());
         Optional<JsonObject> live = client.find(kind, key);

@@ -1,4 +1,4 @@
-package io.operatorlib.testing.cluster.controllers;
+package io.operatorlib.testing.internal.gc;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -50,6 +50,10 @@ record OwnedObject(
 
     boolean deletingWith(String finalizer) {
         return deleting && finalizers.contains(finalizer);
+    }
+
+    boolean canOwn(OwnedObject dependent) {
+        return !kind.namespaced() || key.namespace().equals(dependent.key.namespace());
     }
 
     boolean ownedBy(String ownerUid) {

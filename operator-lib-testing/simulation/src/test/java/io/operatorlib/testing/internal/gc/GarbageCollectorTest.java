@@ -1,10 +1,11 @@
-package io.operatorlib.testing.cluster.controllers;
+package io.operatorlib.testing.internal.gc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.MissedEvents;
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,29 @@ class GarbageCollectorTest {
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
     private static final List<KindRef> KINDS = List.of(
             new KindRef("", "v1", "ConfigMap", "configmaps", true), new KindRef("", "v1", "Secret", "secrets", true));
+
+    @Test
+    void anOwnerInAnotherNamespaceIsNoneAndAClusterScopedDependentOfANamespacedOwnerIsKept() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            cluster.collectGarbage();
+            String uid = Json.uid(cluster.create(MAPS, "{\"metadata\": {\"name\": \"owner\"}}"));
+            String child = """
+                    {"metadata": {"name": "child", "ownerReferences":
+                      [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": "%s"}]}}""".formatted(uid);
+            String elsewhere = "/api/v1/namespaces/kube-public/secrets";
+            String roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
+            List.of(SECRETS, elsewhere, roles).forEach(collection -> cluster.create(collection, child));
+            sim.pass(Duration.ofSeconds(5));
+            assertThat(cluster.get(SECRETS + "/child")).isPresent();
+            assertThat(cluster.get(elsewhere + "/child")).isEmpty();
+
+            cluster.delete(MAPS + "/owner");
+            sim.pass(Duration.ofSeconds(5));
+            assertThat(cluster.get(SECRETS + "/child")).isEmpty();
+            assertThat(cluster.get(roles + "/child")).isPresent();
+        }
+    }
 
     @Test
     void anOrphanIsKeptAlthoughItsCachedVersionStillNamesTheDeletedOwner() {

@@ -1,4 +1,4 @@
-package io.operatorlib.testing.chaos;
+package io.operatorlib.testing.internal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
  * Finds the maps of an object whose keys are random: those in which runs without faults have different keys. Their keys
  * cannot be compared.
  */
-final class RandomKeys {
+public final class RandomKeys {
     private static final Pattern SEPARATOR = Pattern.compile("(?=[.\\[])");
 
     private final List<Set<String>> known = new ArrayList<>();
     private final Set<String> random = new TreeSet<>();
 
     /** @param runs the paths of the same object in several runs */
-    RandomKeys(List<Set<String>> runs) {
+    public RandomKeys(List<Set<String>> runs) {
         for (var paths : runs) {
             var prefixes = new TreeSet<String>();
             paths.forEach(path -> prefixes.addAll(prefixes(path)));
@@ -31,7 +31,7 @@ final class RandomKeys {
     private static final String IN_ALL_RUNS = "\n";
 
     /** Whether a path has a random key, so that another run could have had it. */
-    boolean isRandom(String path) {
+    public boolean isRandom(String path) {
         return random.contains(parentOfUnknown(path));
     }
 

@@ -1,0 +1,27 @@
+package io.operatorlib.testing.cluster;
+
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
+
+/**
+ * Stand-ins for the controllers of Deployments, ReplicaSets, StatefulSets and Jobs in a simulated cluster, with the garbage
+ * collector. They create ReplicaSets and pods, and roll them out as Kubernetes does. No container runs: two seconds after its
+ * creation a pod is ready, or has succeeded if its restart policy is not {@code Always}.
+ *
+ * <pre>{@code
+ * scenario.setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+ * }</pre>
+ *
+ * <p>Chaos tests do not compare the objects that the stand-ins create. Pods do not wait for their claims, Secrets or
+ * ConfigMaps. Do not use them beside a simulated kubelet.
+ */
+public final class SimulatedWorkloads {
+    private SimulatedWorkloads() {}
+
+    /** Starts the controllers in a cluster. Call it once in each run. */
+    public static void addTo(SimCluster cluster) {
+        cluster.collectGarbage();
+        SimInternals.workloads(cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler()));
+    }
+}

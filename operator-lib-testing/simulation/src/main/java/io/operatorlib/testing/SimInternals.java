@@ -1,0 +1,46 @@
+package io.operatorlib.testing;
+
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.InternalApi;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.testing.internal.SimCallers;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/** The parts of a simulation that the other packages of the test tools need, and users do not. */
+@InternalApi
+public final class SimInternals {
+    private SimInternals() {}
+
+    /** Ends all invariants but those with these names. */
+    public static void retainInvariants(Sim sim, Set<String> names) {
+        sim.retainInvariants(names);
+    }
+
+    /** Passes the JSON of each {@link SimCluster#get} and {@link SimCluster#list} through a function. */
+    public static void filterReads(SimCluster cluster, UnaryOperator<String> filter) {
+        cluster.readFilter = filter;
+    }
+
+    /** Passes each watch that the operator opens from now on through a function. */
+    public static void filterWatches(SimCluster cluster, BiFunction<ApiRequest, ApiWatch, ApiWatch> filter) {
+        cluster.watchFilter = filter;
+    }
+
+    /** Whether {@link SimCluster#collectGarbage} has been called. */
+    public static boolean collectsGarbage(SimCluster cluster) {
+        return cluster.collects;
+    }
+
+    /** Starts the stand-ins for the controllers of workloads. */
+    public static void workloads(SimCluster cluster, Program program) {
+        cluster.program("workloads", SimCallers.WORKLOADS, program);
+    }
+
+    /** Whether one of those has created the object. */
+    public static boolean isByWorkloads(SimCluster cluster, String resource, ResourceKey key) {
+        return cluster.byWorkloads.contains(resource + " " + key);
+    }
+}

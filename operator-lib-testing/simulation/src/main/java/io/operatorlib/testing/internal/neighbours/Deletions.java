@@ -1,0 +1,127 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.SimCallers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The deletion of the scenario's resources with each propagation policy, and their return with new UIDs. */
+public final class Deletions {
+    /** Resources whose content cannot be made again. */
+    private static final Set<String> DATA = Set.of("secrets", "persistentvolumeclaims");
+
+    private Deletions() {}
+
+    /** A deletion in the background after all edits, and one in the foreground before them. Nothing may be left. */
+    public static List<Trial> collected(Survey survey) {
+        return survey.resources().isEmpty()
+                ? List.of()
+                : List.of(
+                        new Trial("the resources are deleted after all edits", stage -> {
+                            stage.play(() -> {});
+                            collect(stage, "Background");
+                        }),
+                        new Trial("the resources are deleted in the foreground", stage -> {
+                            stage.setUp();
+                            collect(stage, "Foreground");
+                        }));
+    }
+
+    private static void collect(Stage stage, String propagation) {
+        stage.leaveScenario();
+        stage.delete(stage.history.resources(), propagation);
+        stage.awaitRest(Stage.SETTLED);
+        stage.requireGone(stage.history.descendants(), "all resources");
+    }
+
+    /** Each resource is deleted and created again: once with its children orphaned, and once with them collected. */
+    public static List<Trial> recreated(Survey survey) {
+        var trials = new ArrayList<Trial>();
+        for (ObjectId id : survey.resources()) {
+            trials.add(new Trial(
+                    id + " is deleted with the policy Orphan, and created again", stage -> orphan(stage, id)));
+            trials.add(new Trial(id + " is deleted, and created again at once", stage -> replace(stage, id)));
+        }
+        return trials;
+    }
+
+    private static JsonObject setUp(Stage stage, ObjectId id) {
+        stage.setUp();
+        stage.requireInjected(stage.history.get(id).isPresent());
+        stage.leaveScenario();
+        return stage.history.get(id).orElseThrow();
+    }
+
+    private static void replace(Stage stage, ObjectId id) {
+        JsonObject manifest = setUp(stage, id);
+        var usual = stage.history.conditions(id);
+        stage.delete(List.of(id), "Background");
+        recreate(stage, id, manifest, usual);
+    }
+
+    private static void orphan(Stage stage, ObjectId id) {
+        JsonObject manifest = setUp(stage, id);
+        var usual = stage.history.conditions(id);
+        List<ObjectId> before = stage.history.children();
+        var orphans = before.stream()
+                .map(child -> stage.history.get(child).orElseThrow())
+                .filter(child -> History.owners(child).anyMatch(Json.uid(manifest)::equals))
+                .map(Json::uid)
+                .collect(Collectors.toSet());
+        stage.history.listen(change -> {
+            JsonObject old = change.before();
+            if (old != null && orphans.contains(Json.uid(old)) && !stage.isPeriodic(change)) {
+                checkOrphan(stage, change, old);
+            }
+        });
+        stage.delete(List.of(id), "Orphan");
+        stage.sim.pass(Stage.STARTUP);
+        recreate(stage, id, manifest, usual);
+        for (String resource :
+                before.stream().map(ObjectId::resource).distinct().toList()) {
+            var then = compared(stage, before, resource);
+            var now = compared(stage, stage.history.children(), resource);
+            stage.require(
+                    now.size() <= then.size(),
+                    () -> "the operator made " + resource + " a second time, beside the orphans: there are " + now
+                            + " instead of " + then);
+        }
+    }
+
+    private static List<String> compared(Stage stage, List<ObjectId> children, String resource) {
+        return children.stream()
+                .filter(id -> id.resource().equals(resource) && !stage.scenario.ignoresObject(resource, id.name()))
+                .map(ObjectId::name)
+                .toList();
+    }
+
+    private static void checkOrphan(Stage stage, History.Change change, JsonObject old) {
+        boolean deleted = change.verb().equals("deleted");
+        if (deleted && change.request().caller().equals(SimCallers.GARBAGE_COLLECTOR.name())) {
+            stage.violated("the orphan " + change.id()
+                    + " was garbage-collected: it still had its deleted owner, or had got it back");
+        }
+        if (change.byOperator() && DATA.contains(change.id().resource())) {
+            if (deleted) {
+                stage.violated("the operator deleted the orphan " + change.id() + ", which the user wanted to keep");
+            } else if (!Json.object(old, "data").equals(Json.object(Objects.requireNonNull(change.after()), "data"))) {
+                stage.violated("the operator overwrote the data of the orphan " + change.id()
+                        + ", which the user wanted to keep");
+            }
+        }
+    }
+
+    /** The new resource must work, or say that it does not. */
+    private static void recreate(Stage stage, ObjectId id, JsonObject manifest, Map<String, String> usual) {
+        stage.requireInjected(stage.api.create(id, manifest));
+        stage.awaitReportedRest(id, usual);
+        if (!stage.reportsProblem(id, usual)) {
+            stage.scenario.converge();
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.LoggedRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows all objects of a simulated cluster through one run: who made them, and what each request changed. */
+final class History {
+    /** Resources that are written all the time, or that are no objects. */
+    private static final Pattern UNTRACKED = Pattern.compile("events|leases|\\w+reviews");
+
+    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+
+    /** A request that changed an object. */
+    record Change(
+            LoggedRequest request,
+            ObjectId id,
+            @Nullable JsonObject before,
+            @Nullable JsonObject after,
+            boolean byOperator) {
+        /** What was done, as a verb in the past tense. */
+        String verb() {
+            return before == null
+                    ? "created"
+                    : after == null || request.verb().startsWith("delete") ? "deleted" : "changed";
+        }
+
+        @Override
+        public String toString() {
+            return request.caller() + " " + verb() + " " + id + (verb().equals("changed") ? ": " + difference() : "");
+        }
+
+        private String difference() {
+            JsonObject patch = Json.diff(Objects.requireNonNull(before), Objects.requireNonNull(after));
+            if (patch.get("metadata") instanceof JsonObject meta) {
+                meta.keySet().removeAll(Set.of("managedFields", "resourceVersion", "generation"));
+                if (meta.isEmpty()) {
+                    patch.remove("metadata");
+                }
+            }
+            String text = patch.toString();
+            return text.length() > SHOWN ? text.substring(0, SHOWN) + "…" : text;
+        }
+    }
+
+    /** The characters of a difference in a report. */
+    private static final int SHOWN = 240;
+
+    private final SimCluster cluster;
+    private final NeighbourApi api;
+    private final Map<ObjectId, JsonObject> objects = new TreeMap<>();
+    private final Map<String, ObjectId> byUid = new HashMap<>();
+    private final Set<String> madeByOperator = new HashSet<>();
+    private final Set<ObjectId> resources = new TreeSet<>();
+    private final Set<String> descendants = new LinkedHashSet<>();
+    private final Map<String, Change> disowned = new HashMap<>();
+    private final List<Consumer<Change>> listeners = new ArrayList<>();
+    private boolean setUp;
+
+    History(SimCluster cluster, NeighbourApi api) {
+        this.cluster = cluster;
+        this.api = api;
+        api.kinds().stream()
+                .filter(kind -> isTracked(kind.plural()))
+                .forEach(kind -> api.list(kind.resource()).forEach(this::store));
+        cluster.server().observe(this::observe);
+    }
+
+    static boolean isTracked(String plural) {
+        return !UNTRACKED.matcher(plural).matches();
+    }
+
+    /** From now on the operator makes objects for resources. What it has made so far is its installation. */
+    void beginSetup() {
+        setUp = true;
+    }
+
+    boolean isSetUp() {
+        return setUp;
+    }
+
+    /** Calls a listener after each change, in the thread that made it. */
+    void listen(Consumer<Change> listener) {
+        listeners.add(listener);
+    }
+
+    private void observe(LoggedRequest request) {
+        if (!request.changed() || !isTracked(request.resource())) {
+            return;
+        }
+        var id = ObjectId.of(request);
+        if (id.resource().equals(DEFINITIONS)) {
+            api.forgetKinds();
+        } else if (request.verb().equals("deletecollection")) {
+            List.copyOf(objects.keySet()).stream()
+                    .filter(other -> other.resource().equals(id.resource()))
+                    .forEach(other -> update(request, other));
+        } else {
+            update(request, id);
+        }
+    }
+
+    private void update(LoggedRequest request, ObjectId id) {
+        JsonObject before = objects.get(id);
+        JsonObject after = api.get(id).orElse(null);
+        if (Objects.equals(before, after)) {
+            return;
+        }
+        var change = new Change(request, id, before, after, cluster.isByOperator(request));
+        if (after == null) {
+            objects.remove(id);
+            byUid.remove(Json.uid(Objects.requireNonNull(before)));
+        } else {
+            store(id, after);
+            classify(change, after);
+        }
+        List.copyOf(listeners).forEach(listener -> listener.accept(change));
+    }
+
+    private void store(ObjectId id, JsonObject object) {
+        objects.put(id, object);
+        byUid.put(Json.uid(object), id);
+    }
+
+    private void classify(Change change, JsonObject after) {
+        String uid = Json.uid(after);
+        JsonObject before = change.before();
+        if (before == null && change.byOperator()) {
+            madeByOperator.add(uid);
+        }
+        if (before == null && ((change.byOperator() && setUp) || owners(after).anyMatch(descendants::contains))) {
+            descendants.add(uid);
+        }
+        if (before != null && owners(after).count() < owners(before).count()) {
+            disowned.put(uid, change);
+        }
+        if (change.byOperator()) {
+            boolean reconciled = change.request().subresource().equals("status")
+                    || (before != null
+                            && !Json.list(before, "metadata", "finalizers")
+                                    .equals(Json.list(after, "metadata", "finalizers")));
+            Stream.concat(reconciled ? Stream.of(uid) : Stream.empty(), owners(after))
+                    .filter(other -> !madeByOperator.contains(other) && !descendants.contains(other))
+                    .flatMap(other -> find(other).stream())
+                    .forEach(resources::add);
+        }
+    }
+
+    static Stream<String> owners(JsonObject object) {
+        return Json.objects(object, "metadata", "ownerReferences").stream().map(owner -> Json.text(owner, "uid"));
+    }
+
+    /** The existing object that is the controlling owner of an object. */
+    Optional<ObjectId> controller(JsonObject object) {
+        return Json.objects(object, "metadata", "ownerReferences").stream()
+                .filter(owner -> Json.flag(owner, "controller"))
+                .flatMap(owner -> find(Json.text(owner, "uid")).stream())
+                .findFirst();
+    }
+
+    Optional<ObjectId> find(String uid) {
+        return Optional.ofNullable(byUid.get(uid));
+    }
+
+    Optional<JsonObject> get(ObjectId id) {
+        return Optional.ofNullable(objects.get(id));
+    }
+
+    /** The existing objects that others have made and the operator reconciles: it reports on them, or makes their children. */
+    List<ObjectId> resources() {
+        return resources.stream().filter(objects::containsKey).toList();
+    }
+
+    /** The existing objects that the operator has made for resources. */
+    List<ObjectId> children() {
+        return descendants.stream()
+                .filter(madeByOperator::contains)
+                .flatMap(uid -> find(uid).stream())
+                .toList();
+    }
+
+    /** The UIDs of all children so far and of what they have owned, directly or not, in the order of their creation. */
+    List<String> descendants() {
+        return List.copyOf(descendants);
+    }
+
+    /** The change by which an object lost an owner. */
+    Optional<Change> disowning(String uid) {
+        return Optional.ofNullable(disowned.get(uid));
+    }
+
+    /** The status of each condition of an object, without those of neighbours. */
+    Map<String, String> conditions(ObjectId id) {
+        var conditions = new TreeMap<String, String>();
+        get(id).ifPresent(object -> Json.objects(object, "status", "conditions")
+                .forEach(condition -> conditions.put(Json.text(condition, "type"), Json.text(condition, "status"))));
+        conditions.keySet().removeIf(type -> type.contains(Marks.MARK));
+        return conditions;
+    }
+}

@@ -1,0 +1,41 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import io.operatorlib.testing.apiserver.LoggedRequest;
+import java.util.Comparator;
+
+/**
+ * The place of an object.
+ *
+ * @param resource {@code plural.group}, or the bare plural in the core group
+ * @param namespace empty for none
+ */
+record ObjectId(String resource, String namespace, String name) implements Comparable<ObjectId> {
+    /** Longer names are shortened in reports. */
+    private static final int SHOWN = 70;
+
+    private static final Comparator<ObjectId> ORDER = Comparator.comparing(ObjectId::resource)
+            .thenComparing(ObjectId::namespace)
+            .thenComparing(ObjectId::name);
+
+    static ObjectId of(LoggedRequest request) {
+        // the namespace of a request for a namespace is its name
+        String namespace = request.qualifiedResource().equals("namespaces") ? "" : request.namespace();
+        return new ObjectId(request.qualifiedResource(), namespace, request.name());
+    }
+
+    ObjectId named(String other) {
+        return new ObjectId(resource, namespace, other);
+    }
+
+    @Override
+    public int compareTo(ObjectId other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        String shown =
+                name.length() > SHOWN ? name.substring(0, SHOWN / 2) + "… (" + name.length() + " characters)" : name;
+        return resource + " " + (namespace.isEmpty() ? "" : namespace + "/") + shown;
+    }
+}

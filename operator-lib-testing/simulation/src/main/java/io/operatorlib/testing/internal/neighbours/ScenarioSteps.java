@@ -1,0 +1,40 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The steps of one run of a scenario, between which a neighbour can act. Each throws if a check fails. */
+public interface ScenarioSteps {
+    /** Runs the setup, and waits until the expectations are true. */
+    void setUp();
+
+    /** The names of the edits, in order. */
+    List<String> edits();
+
+    /** Makes an edit, and does not wait. */
+    void edit(String name);
+
+    /** Waits until the expectations are true. */
+    void converge();
+
+    /** Whether the result of an edit depends on what happens meanwhile. */
+    boolean isDestructive(String edit);
+
+    /** Requires the expectations, and a steady state. */
+    void finish();
+
+    /** Requires the state of a run without neighbours that has the edits so far. */
+    void compare();
+
+    /** The time in which the expectations must become true. */
+    Duration convergence();
+
+    /** The time for which an operator at rest must not write. */
+    Duration quiet();
+
+    /** Whether the scenario declares an effect as periodic work. */
+    boolean ignoresEffect(String effect);
+
+    /** Whether the scenario leaves an object out of its comparisons. */
+    boolean ignoresObject(String resource, String name);
+}

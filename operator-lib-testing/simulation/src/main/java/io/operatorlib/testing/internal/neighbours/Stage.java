@@ -1,0 +1,272 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.Invariants;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One run of a scenario as its neighbours see it, with the checks that they share.
+ *
+ * <p><b>Guarantees.</b> The {@link WriteChecks} hold from the beginning. The scenario's own code reads the cluster without
+ * the {@link Marks} of neighbours, so that its expectations and invariants keep their meaning.
+ */
+public final class Stage {
+    /** Longer than the writes that follow the last change: a status, an Event. */
+    static final Duration SETTLED = Duration.ofMinutes(2);
+
+    /** Longer than an operator needs to install itself, and to elect a leader. */
+    public static final Duration STARTUP = Duration.ofSeconds(30);
+
+    /** A request that is refused so often is not refused by chance. */
+    private static final int LASTING = 3;
+
+    /** Bad request, forbidden, exists already, invalid. */
+    private static final Set<Integer> REFUSED = Set.of(400, 403, 409, 422);
+
+    /** The objects that a report names. */
+    private static final int SHOWN = 4;
+
+    private static final Map<String, String> METHODS =
+            Map.of("create", "POST", "update", "PUT", "patch", "PATCH", "delete", "DELETE");
+
+    final Sim sim;
+    final SimCluster cluster;
+    final ScenarioSteps scenario;
+    final NeighbourApi api;
+    final History history;
+    private final Deque<History.Change> lastChanges = new ArrayDeque<>();
+    private final Map<ObjectId, Integer> refusals = new TreeMap<>();
+    private Duration lastChangeAt = Duration.ZERO;
+    private Optional<String> violation = Optional.empty();
+    private Optional<String> impossible = Optional.empty();
+
+    /** Begins to watch a cluster in which no simulated time has passed yet. */
+    public Stage(Sim sim, SimCluster cluster, ScenarioSteps scenario) {
+        this.sim = sim;
+        this.cluster = cluster;
+        this.scenario = scenario;
+        this.api = new NeighbourApi(sim, cluster);
+        this.history = new History(cluster, api);
+        SimInternals.filterReads(cluster, Marks::removedFrom);
+        history.listen(new WriteChecks(sim, history, this::violated)::check);
+        history.listen(this::record);
+        cluster.server().observe(this::countRefusal);
+        sim.always(
+                Invariants.GOOD_NEIGHBOUR,
+                () -> violation.ifPresent(text -> {
+                    throw new AssertionError(text);
+                }));
+    }
+
+    private void record(History.Change change) {
+        if (change.byOperator() && !isPeriodic(change)) {
+            lastChangeAt = sim.elapsed();
+            lastChanges.addLast(change);
+            if (lastChanges.size() > 2) {
+                lastChanges.removeFirst();
+            }
+        }
+    }
+
+    boolean isPeriodic(History.Change change) {
+        var request = change.request();
+        String method = METHODS.getOrDefault(request.verb(), "DELETE") + " ";
+        return scenario.ignoresEffect(method
+                        + api.path(change.id())
+                        + (request.subresource().isEmpty() ? "" : "/" + request.subresource()))
+                || (request.verb().equals("create") && scenario.ignoresEffect(method + api.collection(change.id())));
+    }
+
+    private void countRefusal(LoggedRequest request) {
+        if (request.mutating() && cluster.isByOperator(request) && History.isTracked(request.resource())) {
+            if (REFUSED.contains(request.status())) {
+                refusals.merge(ObjectId.of(request), 1, Integer::sum);
+            } else {
+                refusals.remove(ObjectId.of(request));
+            }
+        }
+    }
+
+    /** Fails the run at its next step. For any thread. */
+    void violated(String what) {
+        violation = violation.or(() -> Optional.of(what));
+        sim.changed();
+    }
+
+    /** Fails the run unless something holds. For the test's thread. */
+    void require(boolean holds, Supplier<String> otherwise) {
+        if (!holds) {
+            throw new SimulationFailure(Invariants.GOOD_NEIGHBOUR, violation.orElseGet(otherwise), null);
+        }
+    }
+
+    /** Fails the run if a neighbour that the run without neighbours made necessary did not get its turn. */
+    void requireInjected(boolean injected) {
+        require(injected, () -> "the neighbour was not injected: the scenario keeps state between runs");
+    }
+
+    /** Records that the neighbour cannot occur in this scenario. The run then does not count. */
+    void impossible(String why) {
+        impossible = Optional.of(why);
+    }
+
+    /** Why the neighbour did not occur; empty if it did. */
+    public Optional<String> impossible() {
+        return impossible;
+    }
+
+    /** Lets the operator start, runs the setup, and waits for its consequences. */
+    void setUp() {
+        sim.pass(STARTUP);
+        history.beginSetup();
+        scenario.setUp();
+        sim.pass(SETTLED);
+    }
+
+    /** Runs the setup and all edits, and runs something after each. */
+    void play(Runnable afterEach) {
+        setUp();
+        afterEach.run();
+        scenario.edits().forEach(edit -> edit(edit, afterEach));
+    }
+
+    /**
+     * Like {@link #play}, and requires a steady state at the end. The state must be that of a run without neighbours: at the
+     * end, or before the first destructive edit.
+     */
+    void playAndCompare(Runnable afterEach) {
+        setUp();
+        afterEach.run();
+        boolean comparable = true;
+        for (String edit : scenario.edits()) {
+            if (comparable && scenario.isDestructive(edit)) {
+                comparable = false;
+                awaitRest(STARTUP);
+                scenario.compare();
+            }
+            edit(edit, afterEach);
+        }
+        scenario.finish();
+        if (comparable) {
+            scenario.compare();
+        }
+    }
+
+    private void edit(String edit, Runnable after) {
+        scenario.edit(edit);
+        scenario.converge();
+        sim.pass(SETTLED);
+        after.run();
+    }
+
+    /** Ends the invariants of the scenario, before a neighbour adds or deletes resources that they do not know of. */
+    void leaveScenario() {
+        SimInternals.retainInvariants(
+                sim,
+                Set.of(
+                        Invariants.GOOD_NEIGHBOUR,
+                        Invariants.NO_ESCAPED_EXCEPTION,
+                        Invariants.NO_ORPHANS,
+                        Invariants.ONE_LEADER));
+    }
+
+    /** Waits until the operator has changed nothing for some time. It may still send requests that are refused. */
+    void awaitRest(Duration time) {
+        Duration begin = sim.elapsed();
+        Duration end = begin.plus(scenario.convergence());
+        for (Duration last = begin; ; last = lastChangeAt) {
+            require(
+                    last.compareTo(end) <= 0,
+                    () -> "the operator does not come to rest within "
+                            + scenario.convergence().toMinutes() + " minutes\n"
+                            + lastChanges.stream()
+                                    .map(change -> "last: " + change)
+                                    .collect(Collectors.joining("\n")));
+            sim.pass(last.plus(time).minus(sim.elapsed()));
+            if (lastChangeAt.compareTo(last) <= 0) {
+                return;
+            }
+        }
+    }
+
+    /** Waits for a rest, and requires that a resource reports it if the API server keeps refusing a write. */
+    void awaitReportedRest(ObjectId resource, Map<String, String> usualConditions) {
+        refusals.clear();
+        awaitRest(scenario.quiet());
+        refusals.forEach((id, count) -> require(
+                count < LASTING || reportsProblem(resource, usualConditions),
+                () -> "the API server refused " + count + " writes of " + id + ", and no condition of " + resource
+                        + " says so"));
+    }
+
+    /** Whether a resource has a condition that differs from the usual ones, or a Warning Event if it has none at all. */
+    boolean reportsProblem(ObjectId resource, Map<String, String> usualConditions) {
+        var conditions = history.conditions(resource);
+        return conditions.isEmpty()
+                ? warnings().anyMatch(event -> event.contains("\"name\":\"" + resource.name() + "\""))
+                : !usualConditions.entrySet().containsAll(conditions.entrySet());
+    }
+
+    /** The Warning Events, as JSON. */
+    Stream<String> warnings() {
+        return Stream.of("events", "events.events.k8s.io")
+                .flatMap(resource -> api.list(resource).values().stream())
+                .filter(event -> Json.text(event, "type").equals("Warning"))
+                .map(JsonObject::toString);
+    }
+
+    /** Deletes resources, and waits until they are gone. */
+    void delete(List<ObjectId> resources, String propagation) {
+        resources.forEach(id -> api.delete(id, propagation));
+        sim.eventually(
+                scenario.convergence(),
+                "the deletion of " + resources + " ends",
+                () -> resources.stream().allMatch(id -> history.get(id).isEmpty()));
+    }
+
+    /** Requires that objects are gone after a deletion. Claims may stay, because retaining data is a usual choice. */
+    void requireGone(List<String> uids, String deleted) {
+        var left = new ArrayList<String>();
+        for (String uid : uids) {
+            history.find(uid)
+                    .filter(id -> !id.resource().startsWith("persistentvolume"))
+                    .filter(id -> !scenario.ignoresObject(id.resource(), id.name()))
+                    .ifPresent(id -> left.add(id + whyLeft(uid, history.get(id).orElseThrow())));
+        }
+        require(
+                left.isEmpty(),
+                () -> "left behind after the deletion of " + deleted + ": "
+                        + left.stream().limit(SHOWN).collect(Collectors.joining("\nalso: "))
+                        + "\nadvice: if that is intended, declare it with ChaosScenario.ignoreObjects");
+    }
+
+    private String whyLeft(String uid, JsonObject object) {
+        if (!Json.text(object, "metadata", "deletionTimestamp").isEmpty()) {
+            return ", which waits for the finalizers " + Json.list(object, "metadata", "finalizers");
+        }
+        return history.disowning(uid)
+                .map(change -> Json.objects(Objects.requireNonNull(change.before()), "metadata", "ownerReferences")
+                        .get(0))
+                .map(owner -> ", which was orphaned by its owner " + Json.text(owner, "kind") + " "
+                        + Json.text(owner, "name"))
+                .orElse(History.owners(object).findAny().isEmpty() ? ", which has no owner" : "");
+    }
+}

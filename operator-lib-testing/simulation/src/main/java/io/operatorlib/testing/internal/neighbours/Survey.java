@@ -1,0 +1,84 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * What an operator does in a run without neighbours. The neighbours of its scenario are derived from that.
+ *
+ * @param resources the objects that it reconciles after the setup, one of each kind
+ * @param resourceKinds the resources of all objects that it reconciles at any time
+ * @param children what it has made by the end of the setup
+ * @param writes the kinds of its writes of other objects than its resources, in the order of their first occurrence
+ * @param watched the resources that it lists or watches
+ * @param runsPods whether any pod or pod template that runs without end was created
+ * @param replicas how many of its processes run
+ */
+public record Survey(
+        List<ObjectId> resources,
+        Set<String> resourceKinds,
+        List<ObjectId> children,
+        List<Write> writes,
+        Set<String> watched,
+        boolean runsPods,
+        int replicas) {
+
+    /** @param verb {@code created}, {@code changed} or {@code deleted} */
+    record Write(String verb, String resource) {
+        static Write of(History.Change change) {
+            return new Write(change.verb(), change.id().resource());
+        }
+    }
+
+    /** Runs a scenario to its end without neighbours. */
+    public static Survey of(Stage stage) {
+        var writes = new LinkedHashSet<Write>();
+        var watched = new TreeSet<String>();
+        var resources = new TreeMap<String, ObjectId>();
+        var kinds = new TreeSet<String>();
+        var children = new ArrayList<ObjectId>();
+        var runsPods = new AtomicBoolean();
+        var first = new AtomicBoolean(true);
+        stage.cluster.server().observe(request -> {
+            if (stage.cluster.isByOperator(request) && Set.of("list", "watch").contains(request.verb())) {
+                watched.add(request.qualifiedResource());
+            }
+        });
+        stage.history.listen(change -> {
+            JsonObject after = change.after();
+            if (change.byOperator()
+                    && stage.history.isSetUp()
+                    && change.request().subresource().isEmpty()) {
+                writes.add(Write.of(change));
+            }
+            if (after != null && change.before() == null && stage.history.isSetUp()) {
+                runsPods.compareAndSet(
+                        false, SidecarWebhook.isTarget(change.id().resource(), after));
+            }
+        });
+        stage.play(() -> {
+            stage.history.resources().forEach(id -> kinds.add(id.resource()));
+            if (first.getAndSet(false)) {
+                stage.history.resources().forEach(id -> resources.putIfAbsent(id.resource(), id));
+                children.addAll(stage.history.children());
+            }
+        });
+        writes.removeIf(write -> kinds.contains(write.resource()));
+        var survey = new Survey(
+                List.copyOf(resources.values()),
+                kinds,
+                children,
+                List.copyOf(writes),
+                watched,
+                runsPods.get(),
+                stage.sim.operators().size());
+        stage.scenario.finish();
+        return survey;
+    }
+}

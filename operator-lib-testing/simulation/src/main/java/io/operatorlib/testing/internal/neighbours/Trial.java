@@ -1,0 +1,11 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import java.util.function.Consumer;
+
+/**
+ * One run of a scenario beside one neighbour.
+ *
+ * @param description what the neighbour does, for reports
+ * @param play runs the scenario, and throws if a check fails
+ */
+public record Trial(String description, Consumer<Stage> play) {}

@@ -1,15 +1,16 @@
 package io.operatorlib;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.time.Instant;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Joined plans, causes of failures, and hashes of content. */
 class PlanValuesTest {
@@ -17,14 +18,28 @@ class PlanValuesTest {
 
     @Test
     void aJoinedPlanHasTheStepsOfBothAndTheLaterReports() {
-        var one = Plan.of("one").run(new Call("a")).finalizer("f").event("Seen", "a").requeueAfter(Duration.ofMinutes(1))
-                .condition(Condition.ready(true, "One", "")).condition(Condition.of("Kept", true, "One", ""));
-        var other = Plan.<String>withoutStatus().run(new Call("b")).finalizer("f").event("Seen", "a")
-                .requeueAfter(Duration.ofSeconds(1)).condition(Condition.ready(false, "Other", ""));
+        var one = Plan.of("one")
+                .run(new Call("a"))
+                .finalizer("f")
+                .event("Seen", "a")
+                .requeueAfter(Duration.ofMinutes(1))
+                .condition(Condition.ready(true, "One", ""))
+                .condition(Condition.of("Kept", true, "One", ""));
+        var other = Plan.<String>withoutStatus()
+                .run(new Call("b"))
+                .finalizer("f")
+                .event("Seen", "a")
+                .requeueAfter(Duration.ofSeconds(1))
+                .condition(Condition.ready(false, "Other", ""));
 
         assertThat(one.and(other))
-                .isEqualTo(Plan.of("one").run(new Call("a")).run(new Call("b")).finalizer("f").event("Seen", "a")
-                        .condition(Condition.of("Kept", true, "One", "")).condition(Condition.ready(false, "Other", ""))
+                .isEqualTo(Plan.of("one")
+                        .run(new Call("a"))
+                        .run(new Call("b"))
+                        .finalizer("f")
+                        .event("Seen", "a")
+                        .condition(Condition.of("Kept", true, "One", ""))
+                        .condition(Condition.ready(false, "Other", ""))
                         .requeueAfter(Duration.ofSeconds(1)));
         assertThat(one.and(Plan.of("two")).status()).isEqualTo("two");
         assertThat(other.and(one).requeueAfter()).contains(Duration.ofSeconds(1));
@@ -61,9 +76,11 @@ class PlanValuesTest {
     void theHashOfContentNeverChanges() {
         var map = new V1ConfigMap().putDataItem("b", "2").putDataItem("a", "1");
         assertThat(Resources.contentHash(map)).isEqualTo("f5439c09a6567f5fcebf073d96272762");
-        assertThat(Resources.contentHash(new V1Secret().putDataItem("a", new byte[] {'1'}).putStringDataItem("b", "2")))
+        assertThat(Resources.contentHash(
+                        new V1Secret().putDataItem("a", new byte[] {'1'}).putStringDataItem("b", "2")))
                 .isEqualTo("f5439c09a6567f5fcebf073d96272762");
-        assertThat(Resources.contentHash(new V1ConfigMap().putDataItem("a", "1b2"))).isNotEqualTo("f5439c09a6567f5fcebf073d96272762");
+        assertThat(Resources.contentHash(new V1ConfigMap().putDataItem("a", "1b2")))
+                .isNotEqualTo("f5439c09a6567f5fcebf073d96272762");
         assertThatThrownBy(() -> Resources.contentHash(new V1Pod())).hasMessageContaining("V1Pod");
     }
 }

@@ -36,7 +36,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Serves the files of a ConfigMap, and registers a host name for them in DNS. */
 public final class SiteOperator {
@@ -134,7 +133,7 @@ public final class SiteOperator {
         var template = new V1PodTemplateSpec()
                 .metadata(new V1ObjectMeta()
                         .labels(labels(seen))
-                        .putAnnotationsItem("example.com/files", String.valueOf(Objects.hash(files.getData()))))
+                        .putAnnotationsItem("example.com/files", Resources.contentHash(files)))
                 .spec(new V1PodSpec()
                         .addContainersItem(httpd)
                         .addVolumesItem(new V1Volume()

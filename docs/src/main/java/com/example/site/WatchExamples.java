@@ -7,10 +7,10 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.Resources;
 import io.operatorlib.Selection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /** Other ways to watch the files of a Site. */
@@ -31,10 +31,10 @@ final class WatchExamples {
 
     // region transform
     /** What the reconciler needs of a ConfigMap. */
-    record SiteFiles(String namespace, String name, int hash) {
+    record SiteFiles(String namespace, String name, String hash) {
         static SiteFiles of(V1ConfigMap map) {
             V1ObjectMeta meta = map.getMetadata();
-            return new SiteFiles(meta.getNamespace(), meta.getName(), Objects.hash(map.getData()));
+            return new SiteFiles(meta.getNamespace(), meta.getName(), Resources.contentHash(map));
         }
     }
 

@@ -1,18 +1,23 @@
 package io.operatorlib.internal.kube;
 
-import io.operatorlib.internal.json.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RejectedValuesTest {
     @Test
     void structuresAndContentGoWhileShortValuesAndTheCauseStay() {
-        assertThat(RejectedValues.removed("spec.template", "Invalid value: core.PodTemplateSpec{Env:[]core.EnvVar{core.EnvVar{Value:\"a: }\"}}, P:(*int64)(nil)}: field is immutable"))
+        assertThat(
+                        RejectedValues.removed(
+                                "spec.template",
+                                "Invalid value: core.PodTemplateSpec{Env:[]core.EnvVar{core.EnvVar{Value:\"a: }\"}}, P:(*int64)(nil)}: field is immutable"))
                 .isEqualTo("Invalid value: field is immutable");
-        assertThat(RejectedValues.removed("data[key]", "Invalid value: \"hunter2\": not JSON")).isEqualTo("Invalid value: not JSON");
+        assertThat(RejectedValues.removed("data[key]", "Invalid value: \"hunter2\": not JSON"))
+                .isEqualTo("Invalid value: not JSON");
         assertThat(RejectedValues.removed("metadata.name", "Invalid value: \"A: b\": must be lower case"))
                 .isEqualTo("Invalid value: \"A: b\": must be lower case");
         assertThat(RejectedValues.removed("spec", "Forbidden: pod updates may not change fields\n- Value: \"a\""))

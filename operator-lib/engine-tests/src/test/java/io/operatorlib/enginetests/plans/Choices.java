@@ -1,14 +1,14 @@
 package io.operatorlib.enginetests.plans;
 
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The random choices from which one desired object is built. They are remembered, and {@link #change} alters a few, so that
@@ -29,13 +29,16 @@ final class Choices {
 
     /** One of the options. */
     String one(String name, String... options) {
-        edits.put(name, () -> values.merge(name, 1 + random.nextInt(options.length - 1), (a, b) -> (a + b) % options.length));
+        edits.put(
+                name,
+                () -> values.merge(name, 1 + random.nextInt(options.length - 1), (a, b) -> (a + b) % options.length));
         return options[values.computeIfAbsent(name, any -> random.nextInt(options.length))];
     }
 
     /** A member with one of the values, or nothing. */
     String maybe(String name, String... options) {
-        String value = one(name, Stream.concat(Stream.of(""), Stream.of(options)).toArray(String[]::new));
+        String value =
+                one(name, Stream.concat(Stream.of(""), Stream.of(options)).toArray(String[]::new));
         return value.isEmpty() ? "" : "'" + name.substring(name.lastIndexOf(':') + 1) + "':" + value;
     }
 
@@ -73,7 +76,8 @@ final class Choices {
     }
 
     private String member(String name, String value) {
-        boolean absent = value.length() == 2 && one("empty " + name, "absent", "written").equals("absent");
+        boolean absent =
+                value.length() == 2 && one("empty " + name, "absent", "written").equals("absent");
         return absent ? "" : "'" + name.substring(name.lastIndexOf(':') + 1) + "':" + value;
     }
 
@@ -84,7 +88,8 @@ final class Choices {
     /** Alters up to this many choices. */
     void change(int most) {
         var all = List.copyOf(edits.values());
-        IntStream.rangeClosed(0, random.nextInt(most)).forEach(any -> all.get(random.nextInt(all.size())).run());
+        IntStream.rangeClosed(0, random.nextInt(most))
+                .forEach(any -> all.get(random.nextInt(all.size())).run());
     }
 
     /** An object of the members that are not empty. */

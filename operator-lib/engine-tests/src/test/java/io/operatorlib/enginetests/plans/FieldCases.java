@@ -1,17 +1,15 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.Controller;
-import io.operatorlib.internal.json.Json;
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.deployment;
+import static io.operatorlib.enginetests.plans.Workshop.json;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.kube.KindRef;
-import java.util.List;
-import java.util.Map;
-import io.operatorlib.Observed;
-import io.operatorlib.Plan;
-import io.operatorlib.Resources;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.operatorlib.UntypedKind;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
@@ -20,17 +18,19 @@ import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static io.operatorlib.enginetests.plans.Workshop.APP;
-import static io.operatorlib.enginetests.plans.Workshop.APPS;
-import static io.operatorlib.enginetests.plans.Workshop.MAPS;
-import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
-import static io.operatorlib.enginetests.plans.Workshop.deployment;
-import static io.operatorlib.enginetests.plans.Workshop.text;
-import static io.operatorlib.enginetests.plans.Workshop.json;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import io.operatorlib.UntypedKind;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** What an apply removes and keeps, where the generated plans have no such history. */
 interface FieldCases {
@@ -50,7 +50,9 @@ interface FieldCases {
     default void aPlanCanApplyAnObjectAndLabelIt() {
         shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
             var plan = Plan.of(Status.of("")).apply(keys(seen));
-            return seen.owned(V1ConfigMap.class, "a").map(map -> plan.label(map, "role", "first")).orElse(plan);
+            return seen.owned(V1ConfigMap.class, "a")
+                    .map(map -> plan.label(map, "role", "first"))
+                    .orElse(plan);
         }));
         shop().declare("a", "x y");
         shop().await("it is labelled", () -> shop().get(MAPS, "a").toString().contains("first"));
@@ -58,15 +60,19 @@ interface FieldCases {
         shop().declare("a", "x");
 
         assertThat(data().keySet()).containsExactly("x");
-        assertThat(Json.text(shop().get(MAPS, "a"), "metadata", "labels", "role")).isEqualTo("first");
+        assertThat(Json.text(shop().get(MAPS, "a"), "metadata", "labels", "role"))
+                .isEqualTo("first");
         assertThat(shop().writes("configmaps/a")).isEqualTo(before + 1);
     }
 
     @Test
     default void aKeyThatWasPatchedAndThenAppliedGoesWhenItIsNoLongerApplied() {
-        shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> text(seen).equals("patch")
-                ? Plan.of(Status.of("")).patch(seen.owned(V1ConfigMap.class).get(0), Map.of("data", Map.of("y", "1")))
-                : Plan.of(Status.of("")).apply(keys(seen))));
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .reconcile(seen -> text(seen).equals("patch")
+                        ? Plan.of(Status.of(""))
+                                .patch(seen.owned(V1ConfigMap.class).get(0), Map.of("data", Map.of("y", "1")))
+                        : Plan.of(Status.of("")).apply(keys(seen))));
         for (String step : List.of("x", "patch", "x y", "x")) {
             shop().declare("a", step);
         }
@@ -77,8 +83,11 @@ interface FieldCases {
     default void aStepSeesWhatAnEarlierStepOfItsPlanHasWritten() {
         shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
             var plan = Plan.of(Status.of(""));
-            if (seen.status().isPresent() && seen.meta().generation() == 2 && seen.status().get().phase().isEmpty()) {
-                plan = Plan.of(Status.of("patched")).patch(seen.owned(V1ConfigMap.class).get(0), Map.of("data", Map.of("x", "2")));
+            if (seen.status().isPresent()
+                    && seen.meta().generation() == 2
+                    && seen.status().get().phase().isEmpty()) {
+                plan = Plan.of(Status.of("patched"))
+                        .patch(seen.owned(V1ConfigMap.class).get(0), Map.of("data", Map.of("x", "2")));
             } else if (seen.meta().generation() == 2) {
                 return Plan.withoutStatus();
             }
@@ -92,28 +101,45 @@ interface FieldCases {
     @Test
     default void aKeyThatAnEarlierReleaseAppliedAsStringDataIsRemoved() {
         var secrets = KindRef.assumed("v1", "Secret");
-        shop().client.apply(secrets, shop().key("a"), json("{'metadata':{'name':'a'},'stringData':{'x':'1','y':'2'}}"), "apps", true);
-        shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(seen ->
-                Plan.of(Status.of("")).apply(new V1Secret().metadata(seen.ownedMeta("a")).putStringDataItem("x", "1"))));
+        shop().client
+                .apply(
+                        secrets,
+                        shop().key("a"),
+                        json("{'metadata':{'name':'a'},'stringData':{'x':'1','y':'2'}}"),
+                        "apps",
+                        true);
+        shop().start(Controller.of(APP)
+                .owns(V1Secret.class)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(new V1Secret().metadata(seen.ownedMeta("a")).putStringDataItem("x", "1"))));
         shop().declare("a", "");
         assertThat(Json.object(shop().get(secrets, "a"), "data").keySet()).containsExactly("x");
     }
 
     @Test
     default void anApplyToTheResourceItselfKeepsItsFinalizer() {
-        shop().start(Controller.of(APP).finalizer("example.com/a").reconcile(seen -> Plan.of(Status.of(""))
+        shop().start(Controller.of(APP)
                 .finalizer("example.com/a")
-                .apply(APP.object(new V1ObjectMeta().name("a").putAnnotationsItem("note", text(seen)), new Spec(null)))));
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .finalizer("example.com/a")
+                        .apply(APP.object(
+                                new V1ObjectMeta().name("a").putAnnotationsItem("note", text(seen)), new Spec(null)))));
         shop().declare("a", "x");
-        assertThat(Json.text(shop().get(APPS, "a"), "metadata", "annotations", "note")).isEqualTo("x");
+        assertThat(Json.text(shop().get(APPS, "a"), "metadata", "annotations", "note"))
+                .isEqualTo("x");
         assertThat(Json.list(shop().get(APPS, "a"), "metadata", "finalizers")).hasSize(1);
     }
 
     @Test
     default void theLastFieldOfACustomResourceCanBeRemoved() {
-        shop().start(Controller.of(APP).owns(APP).reconcile(seen -> seen.meta().name().equals("child")
-                ? Plan.withoutStatus()
-                : Plan.of(Status.of("")).apply(APP.object(seen.ownedMeta("child"), new Spec(text(seen).isEmpty() ? null : text(seen))))));
+        shop().start(Controller.of(APP)
+                .owns(APP)
+                .reconcile(seen -> seen.meta().name().equals("child")
+                        ? Plan.withoutStatus()
+                        : Plan.of(Status.of(""))
+                                .apply(APP.object(
+                                        seen.ownedMeta("child"),
+                                        new Spec(text(seen).isEmpty() ? null : text(seen))))));
         shop().declare("a", "x");
         shop().declare("a", "");
         assertThat(shop().said("a", "Reconciled")).startsWith("True");
@@ -123,25 +149,42 @@ interface FieldCases {
     @Test
     default void aPortThatWasRenumberedByHandIsRestored() {
         var services = KindRef.assumed("v1", "Service");
-        shop().start(Controller.of(APP).owns(V1Service.class).owns(V1Deployment.class).reconcile(seen -> Plan.of(Status.of(""))
-                .apply(Resources.service(seen.ownedMeta("a"), Map.of("app", "a"), Map.of("http", 80)))
-                .apply(deployment(seen, new V1Container().image("app:1").addPortsItem(new V1ContainerPort().name("http").containerPort(80))))));
+        shop().start(Controller.of(APP)
+                .owns(V1Service.class)
+                .owns(V1Deployment.class)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(Resources.service(seen.ownedMeta("a"), Map.of("app", "a"), Map.of("http", 80)))
+                        .apply(deployment(
+                                seen,
+                                new V1Container()
+                                        .image("app:1")
+                                        .addPortsItem(new V1ContainerPort()
+                                                .name("http")
+                                                .containerPort(80))))));
         shop().declare("a", "");
         shop().patch(services, "a", "{'spec':{'ports':[{'name':'http','port':81,'targetPort':80}]}}");
-        shop().patch(DEPLOYMENTS, "a", "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'app:1',"
-                + "'ports':[{'name':'http','containerPort':81}]}]}}}}");
+        shop().patch(
+                        DEPLOYMENTS,
+                        "a",
+                        "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'app:1',"
+                                + "'ports':[{'name':'http','containerPort':81}]}]}}}}");
 
-        shop().await("both are restored", () -> Stream.of(services, DEPLOYMENTS)
-                .map(kind -> shop().get(kind, "a").get("spec").toString())
-                .allMatch(spec -> spec.matches(".*ort\":80.*") && !spec.matches(".*ort\":81.*")));
-        shop().await("the plan is carried out", () -> shop().said("a", "Reconciled").startsWith("True"));
+        shop().await(
+                        "both are restored",
+                        () -> Stream.of(services, DEPLOYMENTS)
+                                .map(kind -> shop().get(kind, "a").get("spec").toString())
+                                .allMatch(spec -> spec.matches(".*ort\":80.*") && !spec.matches(".*ort\":81.*")));
+        shop().await(
+                        "the plan is carried out",
+                        () -> shop().said("a", "Reconciled").startsWith("True"));
     }
 
     @Test
     default void twoVariablesOfOneNameAreInvalidAndNoFailureOfTheServer() {
         var variable = new V1EnvVar().name("A").value("1");
-        shop().start(Controller.of(APP).reconcile(seen -> Plan.of(Status.of(""))
-                .apply(deployment(seen, new V1Container().image("app:1").env(List.of(variable, variable))))));
+        shop().start(Controller.of(APP)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(deployment(seen, new V1Container().image("app:1").env(List.of(variable, variable))))));
         shop().declare("a", "");
         assertThat(shop().said("a", "Reconciled")).startsWith("False Invalid").contains("duplicate entries");
     }
@@ -149,10 +192,14 @@ interface FieldCases {
     @Test
     default void aStatefulSetWithDefaultsInAtomicValuesAndAnEmptyMapIsSentOnce() {
         var sets = UntypedKind.of("apps/v1", "StatefulSet");
-        JsonObject spec = json("{'selector':{'matchLabels':{'app':'a'}},'template':{'metadata':{'labels':{'app':'a'},'annotations':{}},"
-                + "'spec':{'containers':[{'name':'app','image':'app:1','env':[{'name':'A','valueFrom':{'fieldRef':{'fieldPath':'metadata.name'}}}]}]}},"
-                + "'volumeClaimTemplates':[{'metadata':{'name':'data'},'spec':{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1024Mi'}}}}]}");
-        shop().start(Controller.of(APP).owns(sets).reconcile(seen -> Plan.of(Status.of("")).apply(sets.object(seen.ownedMeta("a"), Map.of("spec", spec)))));
+        JsonObject spec = json(
+                "{'selector':{'matchLabels':{'app':'a'}},'template':{'metadata':{'labels':{'app':'a'},'annotations':{}},"
+                        + "'spec':{'containers':[{'name':'app','image':'app:1','env':[{'name':'A','valueFrom':{'fieldRef':{'fieldPath':'metadata.name'}}}]}]}},"
+                        + "'volumeClaimTemplates':[{'metadata':{'name':'data'},'spec':{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1024Mi'}}}}]}");
+        shop().start(Controller.of(APP)
+                .owns(sets)
+                .reconcile(
+                        seen -> Plan.of(Status.of("")).apply(sets.object(seen.ownedMeta("a"), Map.of("spec", spec)))));
         for (String edit : List.of("1", "2", "3")) {
             shop().declare("a", edit);
         }

@@ -1,17 +1,18 @@
 package io.operatorlib.enginetests.plans;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import io.operatorlib.internal.json.Json;
-import com.google.gson.JsonObject;
-import io.operatorlib.testing.contract.KubeApiServerProcess;
-import java.util.List;
-import testsupport.Programs;
-import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.RunningOperator;
-import io.operatorlib.spi.Scheduler;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import testsupport.Programs;
 
 /** Generated plans against direct server-side applies, on a real API server and on the one for tests. */
 class GeneratedPlansIT {
@@ -39,9 +40,12 @@ class GeneratedPlansIT {
         PlanTrial simulated = PlanTrial.simulated(seeds);
         real.states.forEach((position, child) -> {
             JsonObject ours = simulated.states.getOrDefault(position, child);
-            if (!child.equals(ours) && simulated.differences.stream().noneMatch(other -> other.startsWith("seed " + position.seed() + " "))) {
-                simulated.differences.add(Sequence.of(position.seed()) + ", step " + position.step() + ": the server for tests has "
-                        + Json.diff(child, ours) + " instead of " + Json.diff(ours, child));
+            if (!child.equals(ours)
+                    && simulated.differences.stream()
+                            .noneMatch(other -> other.startsWith("seed " + position.seed() + " "))) {
+                simulated.differences.add(
+                        Sequence.of(position.seed()) + ", step " + position.step() + ": the server for tests has "
+                                + Json.diff(child, ours) + " instead of " + Json.diff(ours, child));
             }
         });
         simulated.assertNoDifference();

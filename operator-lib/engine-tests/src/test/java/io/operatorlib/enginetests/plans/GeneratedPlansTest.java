@@ -1,14 +1,15 @@
 package io.operatorlib.enginetests.plans;
 
+import org.junit.jupiter.api.Test;
 import testsupport.Sampled;
 import testsupport.Samples;
-import org.junit.jupiter.api.Test;
 
 /** Generated plans against direct server-side applies, on the API server for tests. */
 @Sampled
 class GeneratedPlansTest {
     @Test
     void aPlanLeadsToWhatADirectApplyGives() {
-        PlanTrial.simulated(PlanTrial.seeds(Samples.size("operatorlib.plans.sequences", 45, 600))).assertNoDifference();
+        PlanTrial.simulated(PlanTrial.seeds(Samples.size("operatorlib.plans.sequences", 45, 600)))
+                .assertNoDifference();
     }
 }

@@ -1,18 +1,11 @@
 package io.operatorlib.enginetests.plans;
 
-import java.util.function.BooleanSupplier;
-import io.operatorlib.Controller;
-import io.operatorlib.internal.kube.DeleteOptions;
-import io.operatorlib.DeletionPropagation;
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.KindRef;
-import java.util.List;
-import java.util.Locale;
-import io.operatorlib.Observed;
-import io.operatorlib.Outcome;
-import io.operatorlib.Plan;
-import io.operatorlib.ResourceKey;
-import org.junit.jupiter.api.Test;
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
@@ -21,17 +14,21 @@ import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static io.operatorlib.enginetests.plans.Workshop.APP;
-import static io.operatorlib.enginetests.plans.Workshop.APPS;
-import static io.operatorlib.enginetests.plans.Workshop.MAPS;
-import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
-import static io.operatorlib.enginetests.plans.Workshop.deployment;
-import static io.operatorlib.enginetests.plans.Workshop.text;
-import static io.operatorlib.enginetests.plans.Workshop.json;
+import io.operatorlib.Controller;
+import io.operatorlib.DeletionPropagation;
+import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
 
 /** Children whose names are taken, and owner references that cannot hold. */
 interface OwnerCases {
@@ -39,8 +36,13 @@ interface OwnerCases {
 
     private static Controller<Spec, Status> mapNamedBySpec(boolean owned) {
         return Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
-            var meta = owned && !seen.meta().name().equals("keeper") ? seen.ownedMeta(text(seen)) : new V1ObjectMeta().name(text(seen));
-            return Plan.of(Status.of("")).apply(new V1ConfigMap().metadata(meta).putDataItem("of", seen.meta().name()));
+            var meta = owned && !seen.meta().name().equals("keeper")
+                    ? seen.ownedMeta(text(seen))
+                    : new V1ObjectMeta().name(text(seen));
+            return Plan.of(Status.of(""))
+                    .apply(new V1ConfigMap()
+                            .metadata(meta)
+                            .putDataItem("of", seen.meta().name()));
         });
     }
 
@@ -55,7 +57,9 @@ interface OwnerCases {
         shop().declare("second", "login");
         shop().declare("keeper", "login");
 
-        assertThat(shop().said("second", "Reconciled")).startsWith("False AlreadyExists").contains("belongs to App first");
+        assertThat(shop().said("second", "Reconciled"))
+                .startsWith("False AlreadyExists")
+                .contains("belongs to App first");
         assertThat(shop().said("keeper", "Reconciled")).startsWith("False AlreadyExists");
         assertThat(author("login")).isEqualTo("first");
         assertThat(shop().writes("/login")).isEqualTo(1);
@@ -67,8 +71,11 @@ interface OwnerCases {
         shop().declare("keeper", "data");
         shop().declare("second", "data");
 
-        assertThat(shop().said("second", "Reconciled")).startsWith("False AlreadyExists").contains("keeper");
-        assertThat(Json.list(shop().get(MAPS, "data"), "metadata", "ownerReferences")).isEmpty();
+        assertThat(shop().said("second", "Reconciled"))
+                .startsWith("False AlreadyExists")
+                .contains("keeper");
+        assertThat(Json.list(shop().get(MAPS, "data"), "metadata", "ownerReferences"))
+                .isEmpty();
     }
 
     @Test
@@ -83,24 +90,32 @@ interface OwnerCases {
 
     @Test
     default void anObjectThatSomethingElseControlsIsNotChangedByAnApplyWithoutAnOwner() {
-        shop().create(MAPS, "{'metadata':{'name':'login','ownerReferences':[{'apiVersion':'cert-manager.io/v1',"
-                + "'kind':'Certificate','name':'web','uid':'1','controller':true}]},'data':{'of':'them'}}");
+        shop().create(
+                        MAPS,
+                        "{'metadata':{'name':'login','ownerReferences':[{'apiVersion':'cert-manager.io/v1',"
+                                + "'kind':'Certificate','name':'web','uid':'1','controller':true}]},'data':{'of':'them'}}");
         shop().start(mapNamedBySpec(false));
         shop().declare("first", "login");
 
-        assertThat(shop().said("first", "Reconciled")).startsWith("False AlreadyExists").contains("Certificate web");
+        assertThat(shop().said("first", "Reconciled"))
+                .startsWith("False AlreadyExists")
+                .contains("Certificate web");
         assertThat(author("login")).isEqualTo("them");
     }
 
     @Test
     default void aCreateWhoseNameIsTakenNamesTheOwner() {
-        shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> seen.owned(V1ConfigMap.class).isEmpty()
-                ? Plan.of(Status.of("")).create(new V1ConfigMap().metadata(seen.ownedMeta("login")))
-                : Plan.of(Status.of(""))));
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .reconcile(seen -> seen.owned(V1ConfigMap.class).isEmpty()
+                        ? Plan.of(Status.of("")).create(new V1ConfigMap().metadata(seen.ownedMeta("login")))
+                        : Plan.of(Status.of(""))));
         shop().declare("first", "");
         shop().declare("second", "");
 
-        assertThat(shop().said("second", "Reconciled")).startsWith("False AlreadyExists").contains("App first");
+        assertThat(shop().said("second", "Reconciled"))
+                .startsWith("False AlreadyExists")
+                .contains("App first");
     }
 
     @Test
@@ -108,7 +123,8 @@ interface OwnerCases {
         shop().start(mapNamedBySpec(true));
         shop().declare("first", "login");
         String orphan = "{'metadata':{'ownerReferences':null}}";
-        BooleanSupplier owned = () -> !Json.list(shop().get(MAPS, "login"), "metadata", "ownerReferences").isEmpty();
+        BooleanSupplier owned = () -> !Json.list(shop().get(MAPS, "login"), "metadata", "ownerReferences")
+                .isEmpty();
         shop().patch(MAPS, "login", orphan);
         shop().await("the child is adopted", owned);
 
@@ -124,12 +140,17 @@ interface OwnerCases {
     default void anOwnedChildInAnotherNamespaceIsRefusedWithTheAlternative() {
         shop().start(Controller.of(APP).reconcile(seen -> {
             var map = new V1ConfigMap().metadata(seen.childMeta("copy").namespace("default"));
-            return text(seen).equals("apply") ? Plan.of(Status.of("")).apply(map) : Plan.of(Status.of("")).create(map);
+            return text(seen).equals("apply")
+                    ? Plan.of(Status.of("")).apply(map)
+                    : Plan.of(Status.of("")).create(map);
         }));
         for (String way : List.of("apply", "create")) {
             shop().declare(way, way);
-            assertThat(shop().said(way, "Reconciled")).startsWith("False OwnerInOtherNamespace").contains("finalizer");
-            assertThat(shop().client.find(MAPS, new ResourceKey("default", way + "-copy"))).isEmpty();
+            assertThat(shop().said(way, "Reconciled"))
+                    .startsWith("False OwnerInOtherNamespace")
+                    .contains("finalizer");
+            assertThat(shop().client.find(MAPS, new ResourceKey("default", way + "-copy")))
+                    .isEmpty();
         }
     }
 
@@ -140,7 +161,11 @@ interface OwnerCases {
             var plan = Plan.of(Status.of(""));
             return switch (text(seen)) {
                 case "run" -> plan.apply(job(seen, "app:1"));
-                case "delete" -> seen.owned(V1Job.class).stream().findFirst().map(plan::delete).orElse(plan);
+                case "delete" ->
+                    seen.owned(V1Job.class).stream()
+                            .findFirst()
+                            .map(plan::delete)
+                            .orElse(plan);
                 default -> plan.delete(seen.owned(V1Job.class).get(0), DeletionPropagation.valueOf(text(seen)));
             };
         }));
@@ -151,8 +176,10 @@ interface OwnerCases {
 
         // there is no garbage collector, so the finalizers that ask for it stay
         assertThat(shop().get(jobs, "delete").isEmpty()).isTrue();
-        assertThat(Json.list(shop().get(jobs, "orphan"), "metadata", "finalizers")).hasToString("[\"orphan\"]");
-        assertThat(Json.list(shop().get(jobs, "foreground"), "metadata", "finalizers")).hasToString("[\"foregroundDeletion\"]");
+        assertThat(Json.list(shop().get(jobs, "orphan"), "metadata", "finalizers"))
+                .hasToString("[\"orphan\"]");
+        assertThat(Json.list(shop().get(jobs, "foreground"), "metadata", "finalizers"))
+                .hasToString("[\"foregroundDeletion\"]");
     }
 
     @Test
@@ -169,17 +196,27 @@ interface OwnerCases {
         }));
         shop().declare("task", "app:1");
         shop().declare("task", "app:2");
-        assertThat(shop().said("task", "Reconciled")).startsWith("False Invalid").endsWith("spec.template: Invalid value: field is immutable");
+        assertThat(shop().said("task", "Reconciled"))
+                .startsWith("False Invalid")
+                .endsWith("spec.template: Invalid value: field is immutable");
 
         shop().patch(APPS, "task", "{'metadata':{'labels':{'replace':''}}}");
-        shop().await("the Job is replaced", () -> shop().said("task", "Reconciled").startsWith("True"));
-        assertThat(shop().get(KindRef.assumed("batch/v1", "Job"), "task").toString()).contains("app:2");
+        shop().await(
+                        "the Job is replaced",
+                        () -> shop().said("task", "Reconciled").startsWith("True"));
+        assertThat(shop().get(KindRef.assumed("batch/v1", "Job"), "task").toString())
+                .contains("app:2");
     }
 
     private static V1Job job(Observed<Spec, Status> seen, String image) {
-        var container = new V1Container().name("app").image(image).addEnvItem(new V1EnvVar().name("TOKEN").value("a: \"b}"));
+        var container = new V1Container()
+                .name("app")
+                .image(image)
+                .addEnvItem(new V1EnvVar().name("TOKEN").value("a: \"b}"));
         return new V1Job()
                 .metadata(seen.ownedMeta(seen.meta().name()))
-                .spec(new V1JobSpec().template(new V1PodTemplateSpec().spec(new V1PodSpec().restartPolicy("Never").addContainersItem(container))));
+                .spec(new V1JobSpec()
+                        .template(new V1PodTemplateSpec()
+                                .spec(new V1PodSpec().restartPolicy("Never").addContainersItem(container))));
     }
 }

@@ -1,16 +1,15 @@
 package io.operatorlib.enginetests.plans;
 
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import io.operatorlib.testing.contract.KubeApiServerProcess;
-import testsupport.Programs;
-
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Programs;
 
 /** Ordinary situations of a plan, on a real API server. Each has a namespace of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

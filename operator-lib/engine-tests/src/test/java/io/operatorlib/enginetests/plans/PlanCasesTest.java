@@ -1,14 +1,14 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.Controller;
-import io.operatorlib.Kind;
-import java.util.List;
-import io.operatorlib.Operator;
-import io.operatorlib.Plan;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Ordinary situations of a plan, on the API server for tests. */
 class PlanCasesTest implements OwnerCases, FieldCases, StatusCases {

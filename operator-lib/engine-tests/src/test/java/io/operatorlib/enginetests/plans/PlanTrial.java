@@ -1,48 +1,46 @@
 package io.operatorlib.enginetests.plans;
 
-import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
-
-import io.operatorlib.spi.ApiRequest;
-import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.spi.ApiWatch;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
-import io.operatorlib.Controller;
-import io.operatorlib.crd.Crd;
-import java.time.Duration;
-import java.util.HashMap;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.Kind;
-import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.spi.KubeApi;
-import io.operatorlib.internal.kube.KubeClient;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
-import java.util.Optional;
 import io.operatorlib.Outcome;
-import java.util.regex.Pattern;
 import io.operatorlib.Plan;
-import java.util.function.Predicate;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import java.util.Set;
 import io.operatorlib.testing.Sim;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.stream.LongStream;
-import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Carries out {@link Sequence}s as plans of an operator, and compares each result with two others on the same API server.
@@ -152,7 +150,11 @@ final class PlanTrial {
                     .toList();
             batch.forEach(sequence -> running.put(sequence.seed(), sequence));
             for (int step = 0; step < Sequence.STEPS; step++) {
-                step(batch.stream().filter(sequence -> running.containsKey(sequence.seed())).toList(), step);
+                step(
+                        batch.stream()
+                                .filter(sequence -> running.containsKey(sequence.seed()))
+                                .toList(),
+                        step);
             }
             running.clear();
             for (Sequence sequence : batch) {
@@ -186,7 +188,9 @@ final class PlanTrial {
             difference(sequence, step, right).ifPresent(what -> {
                 running.remove(sequence.seed());
                 differences.add(sequence + ", step " + step + ": " + what + "\n  the plan changed "
-                        + Json.diff(sequence.steps().get(Math.max(0, step - 1)).desired(), sequence.steps().get(step).desired()));
+                        + Json.diff(
+                                sequence.steps().get(Math.max(0, step - 1)).desired(),
+                                sequence.steps().get(step).desired()));
             });
         }
     }
@@ -203,18 +207,23 @@ final class PlanTrial {
                 ? client.find(kind, key(DIRECT, sequence)).orElse(desired)
                 : desired;
         JsonObject direct = apply(DIRECT, sequence, desired);
-        JsonObject first = refused(direct) ? Json.with(new JsonObject(), "refused", direct.get("code")) : comparable(direct);
+        JsonObject first =
+                refused(direct) ? Json.with(new JsonObject(), "refused", direct.get("code")) : comparable(direct);
         states.put(new Position(sequence.seed(), step), Json.with(new JsonObject(), DIRECT, first));
         if (refused(direct) && IMMUTABLE.matcher(Json.text(direct, "message")).find()) {
             return new Expected(comparable(client.get(kind, key(DIRECT, sequence))), false, before);
         }
         if (sequence.shared()) {
-            assertThat(refused(direct)).as("%s has a valid object: %s", sequence, direct).isFalse();
+            assertThat(refused(direct))
+                    .as("%s has a valid object: %s", sequence, direct)
+                    .isFalse();
             return new Expected(comparable(direct), true, before);
         }
         desired = withEmptyListsOf(twin, desired);
         JsonObject created = apply(NEW, sequence, desired);
-        assertThat(refused(created)).as("%s has a valid object: %s", sequence, created).isFalse();
+        assertThat(refused(created))
+                .as("%s has a valid object: %s", sequence, created)
+                .isFalse();
         if (refused(direct) || !comparable(direct).equals(comparable(created))) {
             delete(kind, DIRECT, sequence);
             direct = apply(DIRECT, sequence, desired);
@@ -234,17 +243,22 @@ final class PlanTrial {
     }
 
     private Optional<String> difference(Sequence sequence, int step, Expected expected) {
-        JsonObject reconciled = Json.objects(position(sequence), "status", "conditions").get(0);
+        JsonObject reconciled =
+                Json.objects(position(sequence), "status", "conditions").get(0);
         if (Json.text(reconciled, "status").equals("True") != expected.carriedOut()) {
-            return Optional.of("Reconciled is " + Json.text(reconciled, "status") + ": " + Json.text(reconciled, "message"));
+            return Optional.of(
+                    "Reconciled is " + Json.text(reconciled, "status") + ": " + Json.text(reconciled, "message"));
         }
         JsonObject child = comparable(client.get(sequence.kind().ref, key(PLANNED, sequence)));
         states.get(new Position(sequence.seed(), step)).add(PLANNED, child);
         if (!child.equals(expected.child())) {
-            return Optional.of("the child has " + Json.diff(expected.child(), child) + " instead of " + Json.diff(child, expected.child()));
+            return Optional.of("the child has " + Json.diff(expected.child(), child) + " instead of "
+                    + Json.diff(child, expected.child()));
         }
         Sequence.Step now = sequence.steps().get(step);
-        boolean repeated = step > 1 && expected.carriedOut() && !sequence.shared()
+        boolean repeated = step > 1
+                && expected.carriedOut()
+                && !sequence.shared()
                 && now.desired().equals(sequence.steps().get(step - 1).desired());
         return repeated && writes.getOrDefault(sequence.name(), 0) > expected.writesBefore()
                 ? Optional.of("an unchanged object was sent again")
@@ -287,12 +301,14 @@ final class PlanTrial {
         Json.object(metadata, "annotations").remove("deprecated.daemonset.template.generation");
         if (Json.text(copy, "kind").equals("Job")) {
             Json.object(copy, "spec").remove("selector");
-            for (JsonObject labels : List.of(Json.object(metadata, "labels"), Json.object(copy, "spec", "template", "metadata", "labels"))) {
+            for (JsonObject labels : List.of(
+                    Json.object(metadata, "labels"), Json.object(copy, "spec", "template", "metadata", "labels"))) {
                 labels.keySet().removeIf(name -> name.endsWith("controller-uid") || name.endsWith("job-name"));
             }
         }
-        metadata.entrySet().removeIf(member -> !Set.of("labels", "annotations").contains(member.getKey())
-                || member.getValue().getAsJsonObject().isEmpty());
+        metadata.entrySet()
+                .removeIf(member -> !Set.of("labels", "annotations").contains(member.getKey())
+                        || member.getValue().getAsJsonObject().isEmpty());
         if (Json.text(copy, "kind").equals("Service")) {
             Json.object(copy, "spec").keySet().removeAll(Set.of("clusterIP", "clusterIPs"));
             Json.objects(copy, "spec", "ports").forEach(port -> port.addProperty("nodePort", port.has("nodePort")));
@@ -315,7 +331,10 @@ final class PlanTrial {
             sim.operator(
                     () -> server.as(Caller.user("planner", Caller.MASTERS)),
                     ports -> operator.set(trial.start(ports.environment().kubeApi(), ports.scheduler())));
-            sim.eventually(Duration.ofMinutes(1), "the operator is ready", () -> operator.get() != null && operator.get().ready());
+            sim.eventually(
+                    Duration.ofMinutes(1),
+                    "the operator is ready",
+                    () -> operator.get() != null && operator.get().ready());
             trial.run(seeds);
             return trial;
         }

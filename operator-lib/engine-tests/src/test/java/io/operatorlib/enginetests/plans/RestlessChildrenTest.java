@@ -1,31 +1,27 @@
 package io.operatorlib.enginetests.plans;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.operatorlib.Controller;
-import java.time.Duration;
-import java.util.function.Function;
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.KindRef;
-import java.util.Objects;
-import io.operatorlib.Plan;
-import io.operatorlib.Resources;
-import org.junit.jupiter.api.Test;
-import io.kubernetes.client.openapi.models.V1Container;
-import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.openapi.models.V1Secret;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.function.LongConsumer;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
-import static io.operatorlib.enginetests.plans.Workshop.APPS;
-import static io.operatorlib.enginetests.plans.Workshop.MAPS;
 import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
 import static io.operatorlib.enginetests.plans.Workshop.deployment;
 import static io.operatorlib.enginetests.plans.Workshop.text;
-import static io.operatorlib.enginetests.plans.Workshop.json;
-import io.operatorlib.enginetests.plans.Workshop.Spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Children that never come to rest, beside another controller that answers each write. In virtual time. */
 class RestlessChildrenTest {
@@ -65,7 +61,13 @@ class RestlessChildrenTest {
                 .owns(V1Deployment.class)
                 .watches(V1Secret.class, (app, secret) -> true)
                 .reconcile(seen -> Plan.of(Status.of(""))
-                        .apply(deployment(seen, new V1Container().image(text(seen)).addArgsItem(hash.apply(seen.watched(V1Secret.class).get(0)).toString())))));
+                        .apply(deployment(
+                                seen,
+                                new V1Container()
+                                        .image(text(seen))
+                                        .addArgsItem(hash.apply(seen.watched(V1Secret.class)
+                                                        .get(0))
+                                                .toString())))));
         shop.declare("a", "app:1");
     }
 
@@ -76,7 +78,9 @@ class RestlessChildrenTest {
         answer(Duration.ofSeconds(50), this::observe);
 
         assertThat(generation()).isBetween(3L, 8L);
-        assertThat(shop.said("a", "Reconciled")).startsWith("False PlanNotStable").contains(".containers[0].args[0]");
+        assertThat(shop.said("a", "Reconciled"))
+                .startsWith("False PlanNotStable")
+                .contains(".containers[0].args[0]");
 
         shop.submit("a", "app:2");
         shop.pass(STEP);
@@ -101,7 +105,8 @@ class RestlessChildrenTest {
     void aRolloutInManyQuickStepsIsNotSlowedDown() {
         shop.start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
             long done = seen.owned(V1Deployment.class).stream()
-                    .mapToLong(child -> Objects.requireNonNullElse(child.getStatus().getObservedGeneration(), 0L))
+                    .mapToLong(child ->
+                            Objects.requireNonNullElse(child.getStatus().getObservedGeneration(), 0L))
                     .sum();
             return Plan.of(Status.of("")).apply(deployment(seen, new V1Container().image("app:" + Math.min(done, 30))));
         }));
@@ -119,18 +124,27 @@ class RestlessChildrenTest {
     @Test
     void aFieldThatAnotherControllerChangesBackIsPacedAndNamed() {
         startWith(secret -> "");
-        answer(Duration.ofSeconds(50), generation -> shop.patch(DEPLOYMENTS, "a",
-                "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'mirror/app:1','args':['']}]}}}}"));
+        answer(
+                Duration.ofSeconds(50),
+                generation -> shop.patch(
+                        DEPLOYMENTS,
+                        "a",
+                        "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'mirror/app:1','args':['']}]}}}}"));
 
         assertThat(shop.writes("deployments/a")).isBetween(11L, 16L);
-        assertThat(shop.said("a", "Reconciled")).startsWith("False FieldConflict").contains(".containers[0].image");
+        assertThat(shop.said("a", "Reconciled"))
+                .startsWith("False FieldConflict")
+                .contains(".containers[0].image");
     }
 
     @Test
     void driftIsRepairedAtOnceHoweverOftenItHappensWithPauses() {
         startWith(secret -> "");
         for (int i = 0; i < 20; i++) {
-            shop.patch(DEPLOYMENTS, "a", "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'other:1'}]}}}}");
+            shop.patch(
+                    DEPLOYMENTS,
+                    "a",
+                    "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'other:1'}]}}}}");
             shop.pass(STEP);
             assertThat(shop.get(DEPLOYMENTS, "a").toString()).contains("app:1");
             shop.pass(Duration.ofMinutes(1));

@@ -1,18 +1,17 @@
 package io.operatorlib.enginetests.plans;
 
-import java.util.ArrayList;
-import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
-import io.operatorlib.internal.json.Json;
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.List;
-import java.util.SplittableRandom;
+import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
-
-import com.google.gson.Gson;
-import io.kubernetes.client.openapi.JSON;
+import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
+import io.operatorlib.internal.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * Successive desired states of one child, made from a seed.

@@ -1,22 +1,15 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.Condition;
-import io.operatorlib.Controller;
-import io.operatorlib.crd.Crd;
-import java.time.Duration;
-import io.operatorlib.internal.json.Json;
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.deployment;
+import static io.operatorlib.enginetests.plans.Workshop.json;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
-import io.operatorlib.Kind;
-import io.operatorlib.internal.kube.KindRef;
-import java.util.List;
-import java.util.Map;
-import io.operatorlib.Operator;
-import io.operatorlib.Plan;
-import io.operatorlib.ResourceKey;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
 import io.kubernetes.client.openapi.models.V1Condition;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -26,37 +19,49 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1ResourceQuotaSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
-import java.time.ZoneOffset;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static io.operatorlib.enginetests.plans.Workshop.APP;
-import static io.operatorlib.enginetests.plans.Workshop.APPS;
-import static io.operatorlib.enginetests.plans.Workshop.MAPS;
-import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
-import static io.operatorlib.enginetests.plans.Workshop.deployment;
-import static io.operatorlib.enginetests.plans.Workshop.text;
-import static io.operatorlib.enginetests.plans.Workshop.json;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 /** A status that has other writers, and the condition {@code Ready}. */
 interface StatusCases {
     Workshop shop();
 
-    String THEIRS = "{'type':'Theirs','status':'True','reason':'Set','message':'','lastTransitionTime':'2025-01-01T00:00:00Z'}";
+    String THEIRS =
+            "{'type':'Theirs','status':'True','reason':'Set','message':'','lastTransitionTime':'2025-01-01T00:00:00Z'}";
 
     private void applyTheirCondition(String name) {
-        var status = json("{'metadata':{'name':'" + name + "'},'status':{'notes':{'theirs':'1'},'conditions':[" + THEIRS + "]}}");
+        var status = json(
+                "{'metadata':{'name':'" + name + "'},'status':{'notes':{'theirs':'1'},'conditions':[" + THEIRS + "]}}");
         shop().client.apply(APPS, shop().key(name), "status", status, "other", true);
     }
 
     private List<String> types(String name) {
-        return Json.objects(shop().get(APPS, name), "status", "conditions").stream().map(condition -> Json.text(condition, "type")).toList();
+        return Json.objects(shop().get(APPS, name), "status", "conditions").stream()
+                .map(condition -> Json.text(condition, "type"))
+                .toList();
     }
 
     private static Controller<Spec, Status> reportingItsText() {
-        return Controller.of(APP).reconcile(seen -> Plan.of(new Status(null, Map.of(text(seen), "1"), null))
-                .condition(Condition.of(text(seen), true, "Set", "")));
+        return Controller.of(APP)
+                .reconcile(seen -> Plan.of(new Status(null, Map.of(text(seen), "1"), null))
+                        .condition(Condition.of(text(seen), true, "Set", "")));
     }
 
     @Test
@@ -67,13 +72,19 @@ interface StatusCases {
         shop().declare("a", "Second");
 
         assertThat(types("a")).containsExactlyInAnyOrder("Second", "Reconciled", "Theirs");
-        assertThat(Json.object(shop().get(APPS, "a"), "status", "notes").keySet()).containsExactlyInAnyOrder("Second", "theirs");
+        assertThat(Json.object(shop().get(APPS, "a"), "status", "notes").keySet())
+                .containsExactlyInAnyOrder("Second", "theirs");
     }
 
     @Test
     default void whatAnEarlierProcessReportedGoesToo() {
-        shop().client.apply(KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
-                new ResourceKey("", Crd.hub(APP).name()), Json.parse(Crd.hub(APP).json()), "apps", true);
+        shop().client
+                .apply(
+                        KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+                        new ResourceKey("", Crd.hub(APP).name()),
+                        Json.parse(Crd.hub(APP).json()),
+                        "apps",
+                        true);
         shop().await("the kind is served", () -> {
             try {
                 shop().submit("a", "Second");
@@ -82,7 +93,13 @@ interface StatusCases {
                 return false;
             }
         });
-        shop().client.mergePatch(APPS, shop().key("a"), "status", json("{'status':{'phase':'Old','conditions':[" + THEIRS + "]}}"), "apps");
+        shop().client
+                .mergePatch(
+                        APPS,
+                        shop().key("a"),
+                        "status",
+                        json("{'status':{'phase':'Old','conditions':[" + THEIRS + "]}}"),
+                        "apps");
         shop().start(reportingItsText());
         shop().declare("a", "Second");
 
@@ -105,9 +122,10 @@ interface StatusCases {
 
     @Test
     default void aConditionAloneLeavesTheRestOfTheStatus() {
-        shop().start(Controller.of(APP).reconcile(seen -> text(seen).equals("paused")
-                ? Plan.<Status>withoutStatus().condition(Condition.of("Paused", true, "Paused", ""))
-                : Plan.of(Status.of("Running")).condition(Condition.ready(true, "Serving", ""))));
+        shop().start(Controller.of(APP)
+                .reconcile(seen -> text(seen).equals("paused")
+                        ? Plan.<Status>withoutStatus().condition(Condition.of("Paused", true, "Paused", ""))
+                        : Plan.of(Status.of("Running")).condition(Condition.ready(true, "Serving", ""))));
         shop().declare("a", "running");
         shop().declare("a", "paused");
         assertThat(types("a")).containsExactlyInAnyOrder("Ready", "Paused", "Reconciled");
@@ -121,15 +139,25 @@ interface StatusCases {
     default void aConditionOnAPodLeavesWhatTheKubeletReports() {
         var pods = KindRef.assumed("v1", "Pod");
         shop().create(KindRef.assumed("v1", "ServiceAccount"), "{'metadata':{'name':'app'}}");
-        shop().create(pods, "{'metadata':{'name':'a'},'spec':{'serviceAccountName':'app','containers':[{'name':'app','image':'app:1'}]}}");
-        shop().patchStatus(pods, "a", "{'podIP':'10.0.0.5','podIPs':[{'ip':'10.0.0.5'}],'conditions':[{'type':'Ready','status':'True'}]}");
+        shop().create(
+                        pods,
+                        "{'metadata':{'name':'a'},'spec':{'serviceAccountName':'app','containers':[{'name':'app','image':'app:1'}]}}");
+        shop().patchStatus(
+                        pods,
+                        "a",
+                        "{'podIP':'10.0.0.5','podIPs':[{'ip':'10.0.0.5'}],'conditions':[{'type':'Ready','status':'True'}]}");
         Kind<V1PodSpec, V1PodStatus> kind = Kind.builtIn(V1Pod.class);
-        shop().start(Controller.of(kind).reconcile(seen -> Plan.of(new V1PodStatus().message("in the balancer"))
-                .condition(Condition.of("Registered", true, "Registered", ""))));
-        shop().await("the condition is written", () -> !Workshop.condition(shop().get(pods, "a"), "Registered").isEmpty());
+        shop().start(Controller.of(kind)
+                .reconcile(seen -> Plan.of(new V1PodStatus().message("in the balancer"))
+                        .condition(Condition.of("Registered", true, "Registered", ""))));
+        shop().await(
+                        "the condition is written",
+                        () -> !Workshop.condition(shop().get(pods, "a"), "Registered")
+                                .isEmpty());
 
         JsonObject pod = shop().get(pods, "a");
-        assertThat(Json.text(pod, "status", "podIP") + Json.text(pod, "status", "phase")).isEqualTo("10.0.0.5Pending");
+        assertThat(Json.text(pod, "status", "podIP") + Json.text(pod, "status", "phase"))
+                .isEqualTo("10.0.0.5Pending");
         assertThat(Json.text(Workshop.condition(pod, "Ready"), "status")).isEqualTo("True");
     }
 
@@ -138,7 +166,8 @@ interface StatusCases {
             if (text(seen).equals(type + " fails")) {
                 throw new IllegalStateException(text(seen));
             }
-            return Plan.<Status>withoutStatus().condition(Condition.of(type + text(seen).length(), true, "Done", ""));
+            return Plan.<Status>withoutStatus()
+                    .condition(Condition.of(type + text(seen).length(), true, "Done", ""));
         });
     }
 
@@ -154,7 +183,9 @@ interface StatusCases {
         assertThat(shop().writes("a/status")).isLessThanOrEqualTo(writes + 2);
 
         shop().declare("a", "x");
-        shop().await("only the new conditions are left", () -> Set.copyOf(types("a")).equals(Set.of("Deployed1", "Saved1", "Reconciled")));
+        shop().await(
+                        "only the new conditions are left",
+                        () -> Set.copyOf(types("a")).equals(Set.of("Deployed1", "Saved1", "Reconciled")));
         shop().await("the failure is over", () -> shop().said("a", "Reconciled").startsWith("True"));
     }
 
@@ -173,9 +204,11 @@ interface StatusCases {
 
     @Test
     default void readyIsUnknownForAGenerationThatFails() {
-        shop().start(Controller.of(APP).reconcile(seen -> Plan.of(Status.of(""))
-                .apply(new V1ConfigMap().metadata(seen.ownedMeta(text(seen).substring(1))))
-                .condition(Condition.ready(true, "Serving", ""))));
+        shop().start(Controller.of(APP)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(new V1ConfigMap()
+                                .metadata(seen.ownedMeta(text(seen).substring(1))))
+                        .condition(Condition.ready(true, "Serving", ""))));
         for (String mistake : List.of("-Not a name", "")) {
             shop().declare("a", "-good");
             assertThat(shop().said("a", "Ready")).startsWith("True");
@@ -186,10 +219,13 @@ interface StatusCases {
 
     @Test
     default void readyIsUnknownUntilTheDeploymentHasRolledOut() {
-        shop().start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> Plan.of(Status.of(""))
-                .apply(deployment(seen, new V1Container().image(text(seen))))
-                .condition(Condition.ready(true, "Serving", ""))));
-        String rollout = "{'observedGeneration':%d,'conditions':[{'type':'Progressing','status':'True','reason':'%s'}]}";
+        shop().start(Controller.of(APP)
+                .owns(V1Deployment.class)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(deployment(seen, new V1Container().image(text(seen))))
+                        .condition(Condition.ready(true, "Serving", ""))));
+        String rollout =
+                "{'observedGeneration':%d,'conditions':[{'type':'Progressing','status':'True','reason':'%s'}]}";
         shop().declare("a", "app:1");
         shop().patchStatus(DEPLOYMENTS, "a", rollout.formatted(1, "NewReplicaSetAvailable"));
         shop().await("it is ready", () -> shop().said("a", "Ready").startsWith("True"));
@@ -208,15 +244,24 @@ interface StatusCases {
     @Test
     default void aStatusWithItsOwnConditionsAndAModelAsSpecHasThemAndReconciled() {
         var budgets = Kind.of("plans.example.com", "v1", "Budget", V1ResourceQuotaSpec.class, Own.class);
-        shop().start(Operator.named("budgets").crd(Crd.hub(budgets)).controller(Controller.of(budgets).reconcile(seen ->
-                Plan.of(new Own(List.of(new V1Condition().type("Checked").status("True").reason("Checked").lastTransitionTime(seen.now().atOffset(ZoneOffset.UTC)))))
-                        .apply(new V1ConfigMap().metadata(seen.ownedMeta("Not a name"))))));
+        shop().start(Operator.named("budgets")
+                .crd(Crd.hub(budgets))
+                .controller(Controller.of(budgets)
+                        .reconcile(seen -> Plan.of(new Own(List.of(new V1Condition()
+                                        .type("Checked")
+                                        .status("True")
+                                        .reason("Checked")
+                                        .lastTransitionTime(seen.now().atOffset(ZoneOffset.UTC)))))
+                                .apply(new V1ConfigMap().metadata(seen.ownedMeta("Not a name"))))));
         shop().create(KindRef.of(budgets), "{'metadata':{'name':'a'},'spec':{}}");
-        shop().await("there is a status", () -> shop().get(KindRef.of(budgets), "a").has("status"));
+        shop().await(
+                        "there is a status",
+                        () -> shop().get(KindRef.of(budgets), "a").has("status"));
 
         JsonObject budget = shop().get(KindRef.of(budgets), "a");
         assertThat(Json.text(Workshop.condition(budget, "Checked"), "status")).isEqualTo("True");
-        assertThat(Json.text(Workshop.condition(budget, "Reconciled"), "reason")).isEqualTo("Invalid");
+        assertThat(Json.text(Workshop.condition(budget, "Reconciled"), "reason"))
+                .isEqualTo("Invalid");
     }
 
     @Test

@@ -1,33 +1,8 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.spi.ApiRequest;
-import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.spi.ApiWatch;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import io.operatorlib.Controller;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.operatorlib.crd.Crd;
-import java.time.Duration;
-import io.operatorlib.internal.json.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
-import io.operatorlib.Kind;
-import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.spi.KubeApi;
-import io.operatorlib.internal.kube.KubeClient;
-import java.util.List;
-import io.operatorlib.internal.kube.ListQuery;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.operatorlib.Observed;
-import io.operatorlib.Operator;
-import io.operatorlib.OperatorEnvironment;
-import java.util.function.Predicate;
-import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.ResourceKey;
-import io.operatorlib.RunningOperator;
-import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.Sim;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1DeploymentSpec;
@@ -35,10 +10,35 @@ import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A namespace with an operator whose reconciler a test chooses, on the API server for tests or on a real one. JSON in its
@@ -47,7 +47,10 @@ import io.operatorlib.testing.apiserver.ApiServer;
 final class Workshop implements AutoCloseable {
     record Spec(@Nullable String text) {}
 
-    record Status(@Nullable String phase, @Nullable Map<String, String> notes, @Nullable List<String> parents) {
+    record Status(
+            @Nullable String phase,
+            @Nullable Map<String, String> notes,
+            @Nullable List<String> parents) {
         static Status of(String phase) {
             return new Status(phase, null, null);
         }
@@ -77,7 +80,8 @@ final class Workshop implements AutoCloseable {
         this.scheduler = scheduler;
         this.namespace = namespace;
         this.client = new KubeClient(api);
-        client.create(KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + namespace + "'}}"), "user");
+        client.create(
+                KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + namespace + "'}}"), "user");
     }
 
     static Workshop simulated() {
@@ -111,7 +115,9 @@ final class Workshop implements AutoCloseable {
         } else {
             sim.process("operator-" + count, this::watched, ports -> running.add(here.start(ports.environment())));
         }
-        await("the operator is ready", () -> running.size() > count && running.get(count).ready());
+        await(
+                "the operator is ready",
+                () -> running.size() > count && running.get(count).ready());
     }
 
     private KubeApi watched() {
@@ -147,7 +153,9 @@ final class Workshop implements AutoCloseable {
 
     /** The number of the operator's writes to a path with this end. */
     long writes(String pathEnd) {
-        return writes.stream().filter(request -> request.path().endsWith(pathEnd)).count();
+        return writes.stream()
+                .filter(request -> request.path().endsWith(pathEnd))
+                .count();
     }
 
     void await(String what, BooleanSupplier holds) {
@@ -179,13 +187,20 @@ final class Workshop implements AutoCloseable {
     /** Creates or edits a resource, and waits until its generation is reconciled or has failed. */
     void declare(String name, String text) {
         submit(name, text);
-        await(name + " is reconciled", () -> Json.number(0, condition(name, "Reconciled"), "observedGeneration")
-                == Json.number(0, get(APPS, name), "metadata", "generation"));
+        await(
+                name + " is reconciled",
+                () -> Json.number(0, condition(name, "Reconciled"), "observedGeneration")
+                        == Json.number(0, get(APPS, name), "metadata", "generation"));
     }
 
     /** Creates or edits a resource. */
     void submit(String name, String text) {
-        client.apply(APPS, key(name), json("{'metadata':{'name':'" + name + "'},'spec':{'text':'" + text + "'}}"), "user", true);
+        client.apply(
+                APPS,
+                key(name),
+                json("{'metadata':{'name':'" + name + "'},'spec':{'text':'" + text + "'}}"),
+                "user",
+                true);
     }
 
     ResourceKey key(String name) {
@@ -224,7 +239,8 @@ final class Workshop implements AutoCloseable {
     /** A condition of a resource as its status, reason and message. */
     String said(String name, String type) {
         JsonObject condition = condition(name, type);
-        return (Json.text(condition, "status") + " " + Json.text(condition, "reason") + ": " + Json.text(condition, "message"));
+        return (Json.text(condition, "status") + " " + Json.text(condition, "reason") + ": "
+                + Json.text(condition, "message"));
     }
 
     /** The Warning Events, as their reasons and messages. */

@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.fields;
 
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,11 +34,13 @@ public final class RenumberedPorts {
     private static void restore(JsonObject live, JsonObject desired, JsonObject ours) {
         var own = new OwnedItems(Json.object(ours, "f:ports"));
         for (JsonObject wanted : Json.objects(desired, "ports")) {
-            named(live, "ports", wanted).filter(port -> own.edgeOf(port) == null).ifPresent(port -> {
-                // the protocol of the desired port may be left to its default
-                port.addProperty("protocol", "TCP");
-                KEYS.stream().filter(wanted::has).forEach(key -> port.add(key, wanted.get(key)));
-            });
+            named(live, "ports", wanted)
+                    .filter(port -> own.edgeOf(port) == null)
+                    .ifPresent(port -> {
+                        // the protocol of the desired port may be left to its default
+                        port.addProperty("protocol", "TCP");
+                        KEYS.stream().filter(wanted::has).forEach(key -> port.add(key, wanted.get(key)));
+                    });
         }
         for (String name : WAY) {
             JsonObject below = Json.object(ours, "f:" + name);
@@ -58,6 +60,8 @@ public final class RenumberedPorts {
         // only the ports of a Service must differ in their names if they have none
         return name.isEmpty() && !wanted.has("port")
                 ? Optional.empty()
-                : items.stream().filter(item -> Json.text(item, "name").equals(name)).findFirst();
+                : items.stream()
+                        .filter(item -> Json.text(item, "name").equals(name))
+                        .findFirst();
     }
 }

@@ -1,11 +1,11 @@
 package io.operatorlib.internal.engine.fields;
 
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import org.jspecify.annotations.Nullable;
+import io.operatorlib.internal.json.Json;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the maps and lists of a custom resource that an apply cannot bring to their desired value, and that a patch has to
@@ -68,12 +68,14 @@ public final class ReplacedValues {
 
     private static boolean hasMore(@Nullable JsonElement live, JsonElement desired) {
         if (live instanceof JsonObject map && desired instanceof JsonObject wanted) {
-            return map.keySet().stream().anyMatch(name -> !wanted.has(name) || hasMore(map.get(name), wanted.get(name)));
+            return map.keySet().stream()
+                    .anyMatch(name -> !wanted.has(name) || hasMore(map.get(name), wanted.get(name)));
         }
         return live instanceof JsonArray list && !list.isEmpty() && !Json.equal(list, desired);
     }
 
-    private static boolean wouldBeEmptied(@Nullable JsonElement live, JsonElement desired, JsonObject own, JsonObject foreign) {
+    private static boolean wouldBeEmptied(
+            @Nullable JsonElement live, JsonElement desired, JsonObject own, JsonObject foreign) {
         if (ManagedFields.leaf(own)) {
             return false;
         }

@@ -1,19 +1,16 @@
 package io.operatorlib.internal.engine.write;
 
-import io.operatorlib.internal.engine.fields.RenumberedPorts;
-
-import io.operatorlib.internal.engine.fields.ReplacedValues;
-
-import io.operatorlib.internal.kube.BuiltInKinds;
-
 import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.engine.fields.RenumberedPorts;
+import io.operatorlib.internal.engine.fields.ReplacedValues;
 import io.operatorlib.internal.engine.fields.ServerSideApplyDiff;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.function.Supplier;
 
@@ -94,7 +91,12 @@ final class Applier {
                 .orElseThrow(() -> stale(attempt, target, target + " no longer exists"));
         owners.check(desired, current, resource);
         JsonObject taken = takeover.managedFields(current)
-                .map(entries -> patch(attempt, target, current, new JsonObject(), Json.with(new JsonObject(), "managedFields", entries)))
+                .map(entries -> patch(
+                        attempt,
+                        target,
+                        current,
+                        new JsonObject(),
+                        Json.with(new JsonObject(), "managedFields", entries)))
                 .orElse(current);
         JsonObject replacement = replacement(desired, taken);
         try {
@@ -114,7 +116,8 @@ final class Applier {
     }
 
     /** Patches an object in the version that was read. */
-    private JsonObject patch(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonObject fields, JsonObject metadata) {
+    private JsonObject patch(
+            ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonObject fields, JsonObject metadata) {
         metadata.addProperty("resourceVersion", Json.resourceVersion(read));
         fields.add("metadata", metadata);
         return unlessStale(attempt, target, () -> writer.mergePatch(attempt, target, fields));

@@ -1,10 +1,5 @@
 package io.operatorlib.internal.engine.write;
 
-import java.util.Collection;
-import java.util.stream.Stream;
-
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -16,9 +11,12 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Texts;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,18 +245,21 @@ final class StatusDocument {
         }
         for (RecordComponent field : status.getRecordComponents()) {
             if (field.getName().equals(CONDITIONS) && !listOfConditions(field)) {
-                throw new IllegalArgumentException("the field conditions of " + status.getSimpleName() + " must be a list of"
-                        + " objects with a type, such as V1Condition: rename it, or remove it and use Plan.condition");
+                throw new IllegalArgumentException(
+                        "the field conditions of " + status.getSimpleName() + " must be a list of"
+                                + " objects with a type, such as V1Condition: rename it, or remove it and use Plan.condition");
             }
         }
     }
 
     private static boolean listOfConditions(RecordComponent field) {
-        if (!Collection.class.isAssignableFrom(field.getType()) || !(field.getGenericType() instanceof ParameterizedType list)) {
+        if (!Collection.class.isAssignableFrom(field.getType())
+                || !(field.getGenericType() instanceof ParameterizedType list)) {
             return false;
         }
         return !(list.getActualTypeArguments()[0] instanceof Class<?> item)
-                || Stream.of(item.getMethods()).anyMatch(method -> Set.of("type", "getType").contains(method.getName()));
+                || Stream.of(item.getMethods())
+                        .anyMatch(method -> Set.of("type", "getType").contains(method.getName()));
     }
 
     /** The names of the top-level fields that differ between two statuses. */

@@ -1,7 +1,5 @@
 package io.operatorlib.internal.engine.write;
 
-import java.util.List;
-
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -25,6 +23,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -259,7 +258,8 @@ public final class StatusWriter<S, T> {
     private static boolean overwrites(JsonObject before, JsonObject reported, JsonObject current) {
         List<String> theirs = StatusDocument.changedFields(before, current);
         return StatusDocument.changedFields(before, reported).stream()
-                .anyMatch(name -> !name.equals("conditions") && !name.equals("observedGeneration") && theirs.contains(name));
+                .anyMatch(name ->
+                        !name.equals("conditions") && !name.equals("observedGeneration") && theirs.contains(name));
     }
 
     /** Adds what the library knows to what the plan has reported. */

@@ -248,7 +248,9 @@ public final class StepRunner<S, T> {
             writer.paced(
                     attempt,
                     target,
-                    NoOpWriteCache.Part.PATCHED, content, live.orElseGet(JsonObject::new),
+                    NoOpWriteCache.Part.PATCHED,
+                    content,
+                    live.orElseGet(JsonObject::new),
                     () -> writer.mergePatch(attempt, target, guarded));
         } catch (ApiException e) {
             if (e.conflict() || e.notFound()) {

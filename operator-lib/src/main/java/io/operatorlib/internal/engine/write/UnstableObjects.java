@@ -73,7 +73,12 @@ final class UnstableObjects {
      * @throws StepRefusedException if the write is held back
      */
     synchronized void check(
-            ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, JsonObject live, long now) {
+            ResourceKey resource,
+            ObjectRef target,
+            NoOpWriteCache.Part part,
+            JsonObject content,
+            JsonObject live,
+            long now) {
         Series series = resources.getOrDefault(resource, Map.of()).get(new Write(target, part));
         if (series == null) {
             return;
@@ -92,7 +97,8 @@ final class UnstableObjects {
             if (tooSoon(resource, series.repairs - PROMPT_REPAIRS, since)) {
                 throw new StepRefusedException(
                         StepRefusedException.REVERTED,
-                        "another client changes " + differences(content, live) + " back after each write, so the object is"
+                        "another client changes " + differences(content, live)
+                                + " back after each write, so the object is"
                                 + " written less and less often. Leave the field to one of them: kubectl get -o yaml"
                                 + " --show-managed-fields names the other");
             }
@@ -118,7 +124,8 @@ final class UnstableObjects {
     }
 
     /** Records a write that has changed an object. */
-    synchronized void written(ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
+    synchronized void written(
+            ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
         Series series = resources
                 .computeIfAbsent(resource, any -> new HashMap<>())
                 .computeIfAbsent(new Write(target, part), any -> new Series());

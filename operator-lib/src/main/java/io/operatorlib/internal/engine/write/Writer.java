@@ -83,7 +83,12 @@ public final class Writer {
 
     /** Changes an existing object, unless it has been {@linkplain UnstableObjects written too often}. */
     void paced(
-            ReconcileAttempt attempt, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, JsonObject live, Runnable write) {
+            ReconcileAttempt attempt,
+            ObjectRef target,
+            NoOpWriteCache.Part part,
+            JsonObject content,
+            JsonObject live,
+            Runnable write) {
         if (attempt.hasWritten(target)) {
             write.run(); // several steps of one plan are no series
             return;

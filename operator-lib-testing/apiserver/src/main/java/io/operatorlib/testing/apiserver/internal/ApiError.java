@@ -54,7 +54,8 @@ public final class ApiError extends RuntimeException {
 
     /** A configuration that cannot be merged. A real server reports it as a failure of its own, without a reason. */
     public static ApiError untypedPatch(ServedKind kind, String namespace, String name, String why) {
-        String object = namespace + "/" + name + "; " + (kind.group().isEmpty() ? "/" : "") + kind.apiVersion() + ", Kind=" + kind.kind();
+        String object = namespace + "/" + name + "; " + (kind.group().isEmpty() ? "/" : "") + kind.apiVersion()
+                + ", Kind=" + kind.kind();
         return new ApiError(500, "", "failed to create typed patch object (" + object + "): " + why, null);
     }
 

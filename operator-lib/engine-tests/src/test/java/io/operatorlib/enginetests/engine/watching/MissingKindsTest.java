@@ -84,7 +84,8 @@ class MissingKindsTest {
         try (var world = new World()) {
             world.start(Controller.of(World.GREETING)
                     .owns(MONITOR)
-                    .reconcile(seen -> Plan.of(new GreetingStatus(0)).apply(monitor(seen)).apply(page(seen))));
+                    .reconcile(seen ->
+                            Plan.of(new GreetingStatus(0)).apply(monitor(seen)).apply(page(seen))));
             world.greet("hello", "one");
             world.sim.pass(World.SOON);
             var lost = ApiFault.LoseReplies.ofWrites();
@@ -95,7 +96,8 @@ class MissingKindsTest {
             world.patchGreeting("hello", "{'spec':{'text':'three'}}");
             world.sim.pass(LONG);
 
-            assertThat(Json.text(world.map("hello-page").orElseThrow(), "data", "text")).isEqualTo("three");
+            assertThat(Json.text(world.map("hello-page").orElseThrow(), "data", "text"))
+                    .isEqualTo("three");
             assertThat(missing(world, "Redis")).isTrue();
         }
     }

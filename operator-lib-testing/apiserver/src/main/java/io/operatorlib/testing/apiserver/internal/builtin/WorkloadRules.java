@@ -214,10 +214,13 @@ final class WorkloadRules {
         JsonObject old = Json.object(oldJob, "spec");
         JsonObject after = Json.object(spec, "template").deepCopy();
         JsonObject before = Json.object(old, "template").deepCopy();
-        if (new JsonPrimitive(true).equals(old.get("suspend")) && !Json.has(Json.object(oldJob, "status"), "startTime")) {
+        if (new JsonPrimitive(true).equals(old.get("suspend"))
+                && !Json.has(Json.object(oldJob, "status"), "startTime")) {
             for (JsonObject template : List.of(after, before)) {
                 template.remove("metadata");
-                Json.object(template, "spec").keySet().removeAll(Set.of("affinity", "nodeSelector", "tolerations", "schedulingGates"));
+                Json.object(template, "spec")
+                        .keySet()
+                        .removeAll(Set.of("affinity", "nodeSelector", "tolerations", "schedulingGates"));
             }
         }
         if (!after.equals(before)) {

@@ -1,9 +1,8 @@
 package io.operatorlib.testing.apiserver.internal.patch;
 
-import com.google.gson.JsonNull;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.schema.FieldSchema;

@@ -1,12 +1,11 @@
 package io.operatorlib.testing.apiserver.internal.patch;
 
 import com.google.gson.JsonArray;
-import java.util.Optional;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +42,9 @@ public final class FieldSets {
         }
         return parts.byEdge().entrySet().stream()
                 .flatMap(part -> duplicate(
-                                path + (parts.list() ? "[]" : "." + part.getKey().substring(2)),
-                                part.getValue().value(),
-                                part.getValue().schema())
+                        path + (parts.list() ? "[]" : "." + part.getKey().substring(2)),
+                        part.getValue().value(),
+                        part.getValue().schema())
                         .stream())
                 .findFirst();
     }

@@ -29,8 +29,19 @@ public final class ModelDecoder {
 
     /** Flags and numbers that are no pointers in Go, so that the server does not distinguish false or 0 from absent. */
     private static final Set<String> PLAIN = Set.of(
-            "publishNotReadyAddresses", "hostNetwork", "hostPID", "hostIPC", "stdin", "stdinOnce", "tty", "paused",
-            "unschedulable", "minReadySeconds", "initialDelaySeconds", "hostPort", "nodePort");
+            "publishNotReadyAddresses",
+            "hostNetwork",
+            "hostPID",
+            "hostIPC",
+            "stdin",
+            "stdinOnce",
+            "tty",
+            "paused",
+            "unschedulable",
+            "minReadySeconds",
+            "initialDelaySeconds",
+            "hostPort",
+            "nodePort");
 
     private final List<String> unknown = new ArrayList<>();
     private @Nullable String refusal;

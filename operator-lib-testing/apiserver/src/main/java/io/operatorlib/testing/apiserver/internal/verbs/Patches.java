@@ -1,8 +1,5 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
-import io.operatorlib.testing.apiserver.internal.patch.FieldSets;
-import com.google.gson.JsonArray;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -12,6 +9,7 @@ import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
+import io.operatorlib.testing.apiserver.internal.patch.FieldSets;
 import io.operatorlib.testing.apiserver.internal.patch.JsonPatch;
 import io.operatorlib.testing.apiserver.internal.patch.MergePatch;
 import io.operatorlib.testing.apiserver.internal.patch.StrategicPatch;

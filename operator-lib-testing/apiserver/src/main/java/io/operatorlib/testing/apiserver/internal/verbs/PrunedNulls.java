@@ -1,26 +1,15 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
-import org.jspecify.annotations.Nullable;
-
 import com.google.gson.JsonArray;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
-import io.operatorlib.testing.apiserver.internal.kinds.Versions;
-import io.operatorlib.testing.apiserver.internal.patch.JsonPatch;
-import io.operatorlib.testing.apiserver.internal.patch.MergePatch;
-import io.operatorlib.testing.apiserver.internal.patch.StrategicPatch;
-import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The nulls that an apply leaves where it removes the last entry of a map. */
 final class PrunedNulls {
@@ -38,15 +27,17 @@ final class PrunedNulls {
         return content;
     }
 
-    private static void findRefusedNulls(String path, JsonElement value, @Nullable JsonElement defaulted, List<Cause> causes) {
+    private static void findRefusedNulls(
+            String path, JsonElement value, @Nullable JsonElement defaulted, List<Cause> causes) {
         if (value.isJsonNull() && defaulted == null) {
             causes.add(new Cause(
                     "FieldValueTypeInvalid",
                     "Invalid value: \"null\": " + path + " in body must be of type object: \"null\"",
                     path));
         } else if (value instanceof JsonObject object && defaulted instanceof JsonObject other) {
-            object.asMap().forEach((name, member) ->
-                    findRefusedNulls(path.isEmpty() ? name : path + "." + name, member, other.get(name), causes));
+            object.asMap()
+                    .forEach((name, member) -> findRefusedNulls(
+                            path.isEmpty() ? name : path + "." + name, member, other.get(name), causes));
         } else if (value instanceof JsonArray list && defaulted instanceof JsonArray other) {
             for (int i = 0; i < list.size(); i++) {
                 findRefusedNulls(path + "[" + i + "]", list.get(i), other.get(i), causes);
@@ -71,5 +62,4 @@ final class PrunedNulls {
         }
         return value;
     }
-
 }

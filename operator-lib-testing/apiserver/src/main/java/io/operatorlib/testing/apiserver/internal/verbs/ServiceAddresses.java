@@ -110,7 +110,8 @@ final class ServiceAddresses {
         for (String name : List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
             if (external) {
                 dropUnchanged(spec, old, name);
-            } else if (old.has(name) && Json.string(Json.object(next, "spec"), "clusterIP").isEmpty()) {
+            } else if (old.has(name)
+                    && Json.string(Json.object(next, "spec"), "clusterIP").isEmpty()) {
                 spec.add(name, old.get(name));
             }
         }
@@ -124,7 +125,9 @@ final class ServiceAddresses {
             for (JsonObject former : Json.objects(old, "ports")) {
                 if (!exposed) {
                     dropUnchanged(port, former, "nodePort");
-                } else if (!port.has("nodePort") && former.has("nodePort") && Json.same(port.get("name"), former.get("name"))) {
+                } else if (!port.has("nodePort")
+                        && former.has("nodePort")
+                        && Json.same(port.get("name"), former.get("name"))) {
                     port.add("nodePort", former.get("nodePort"));
                 }
             }

@@ -60,7 +60,7 @@ final class Choices {
     private void edit(List<Integer> order, int items) {
         Integer item = random.nextInt(items);
         boolean present = order.remove(item);
-        if (!present || random.nextInt(3) > 0) {
+        if (!present || random.nextBoolean()) {
             order.add(random.nextInt(order.size() + 1), item);
         }
     }
@@ -85,10 +85,10 @@ final class Choices {
         return alternatives;
     }
 
-    /** Alters up to this many choices. */
-    void change(int most) {
+    /** Alters a few choices, at most half of them. */
+    void change() {
         var all = List.copyOf(edits.values());
-        IntStream.rangeClosed(0, random.nextInt(most))
+        IntStream.rangeClosed(0, random.nextInt(all.size() / 2 + 1))
                 .forEach(any -> all.get(random.nextInt(all.size())).run());
     }
 

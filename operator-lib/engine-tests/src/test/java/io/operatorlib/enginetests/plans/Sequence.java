@@ -39,7 +39,7 @@ record Sequence(long seed, ChildKind kind, boolean untyped, boolean created, boo
         for (int i = 0; i < STEPS; i++) {
             boolean foreign = shared && i > 0 && random.nextInt(4) == 0;
             if (i > 0 && !foreign && random.nextInt(10) > 0) {
-                choices.change(kind.body(choices).length() / 100 + 2);
+                choices.change();
             }
             String metadata = Choices.object(
                     "'name':'" + name(seed) + "'",

@@ -86,12 +86,15 @@ spec:
                     description: "Number of snapshots to keep. The newest verified one is always kept. Default: all."
                   cron:
                     type: string
-                    description: "When snapshots are taken, as a cron expression with five fields, for example 30 2 * * * for half past two every night."
+                    description: "When snapshots are taken, as a cron expression with five fields, for example 30 4 * * * for half past four every night. A time that the change to summer time skips is missed that night."
                     maxLength: 256
                   timeZone:
                     type: string
                     description: "Time zone of cron, for example Europe/Berlin. Default: Etc/UTC."
                     maxLength: 64
+                  suspend:
+                    type: boolean
+                    description: "Whether no further snapshots are taken. One that has begun is finished. Default: false."
                 description: "How often snapshots are taken. Default: once."
               timeoutSeconds:
                 type: integer

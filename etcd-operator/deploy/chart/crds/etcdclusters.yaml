@@ -796,7 +796,7 @@ spec:
                     pattern: "^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$"
                   snapshot:
                     type: string
-                    description: "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest verified one."
+                    description: "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest one, if the choice is evident."
                     maxLength: 253
                     pattern: "^[0-9A-Za-z.-]+[.]db$"
                   file:
@@ -810,11 +810,16 @@ spec:
                     type: string
                     description: "Name of the ServiceAccount with a web identity for the object store. Only the pod that restores the snapshot has it. Default: the one of the namespace."
                     maxLength: 253
+                  optional:
+                    type: boolean
+                    description: "Whether the cluster starts empty if there is no snapshot of it at all. It never does so if the store cannot be read. Default: false."
                 x-kubernetes-validations:
                 - rule: "has(self.store) != has(self.volume)"
                   message: "set either store or volume: where the snapshot is"
                 - rule: "!has(self.snapshot) || !has(self.file)"
                   message: "set either snapshot or file, not both"
+                - rule: "!has(self.optional) || !self.optional || (!has(self.snapshot) && !has(self.file))"
+                  message: "optional is for the newest snapshot: remove it, or snapshot and file"
                 description: "The snapshot with whose data the cluster starts. It is only read when the cluster is created: once it has started, changes have no effect. Default: the cluster starts empty."
               tls:
                 type: object

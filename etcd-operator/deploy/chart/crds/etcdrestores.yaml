@@ -90,7 +90,7 @@ spec:
                 pattern: "^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$"
               snapshot:
                 type: string
-                description: "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest verified one."
+                description: "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest one, if the choice is evident."
                 maxLength: 253
                 pattern: "^[0-9A-Za-z.-]+[.]db$"
               file:
@@ -106,7 +106,10 @@ spec:
                 maxLength: 253
               keepVolumes:
                 type: boolean
-                description: "Whether the volumes of the replaced members are kept when the restored cluster serves. Default: false."
+                description: "Whether the volumes of the replaced members are kept until you delete them. Default: false."
+              keepPresentData:
+                type: boolean
+                description: "Whether the restore can be undone: the volumes of the replaced members are kept for 24 hours, and of members without volumes a snapshot is stored beside the one that is restored. Default: true."
           status:
             type: object
             description: "The observed state of the restore."
@@ -117,6 +120,9 @@ spec:
               missing:
                 type: string
                 description: "What is missing in the restored data. Missing until the cluster has it."
+              undo:
+                type: string
+                description: "How to go back to the data from before the restore. Missing if that was not kept."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

@@ -12,9 +12,10 @@ spec:
     region: eu-central-1
     forcePathStyle: true
   schedule:
-    cron: 30 2 * * *
+    cron: 30 4 * * *
     timeZone: Europe/Berlin
     keep: 14
+    suspend: false
   timeoutSeconds: 600
 ---
 apiVersion: etcd.database.coreos.com/v1

@@ -90,6 +90,7 @@ spec:
       forcePathStyle: true
     cluster: shop/db
     snapshot: 20301224T023000.000Z.db
+    optional: false
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdCluster

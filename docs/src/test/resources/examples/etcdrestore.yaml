@@ -15,6 +15,7 @@ spec:
   snapshot: 20301224T023000.000Z.db
   serviceAccountName: backups
   keepVolumes: true
+  keepPresentData: true
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdRestore

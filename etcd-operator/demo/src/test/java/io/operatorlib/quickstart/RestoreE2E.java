@@ -76,8 +76,9 @@ class RestoreE2E {
                     return message[0].contains((restarted ? "claimName: " : "member: ") + survivor);
                 },
                 () -> admin.cluster("db").map(cluster -> cluster.get("status")));
-        admin.apply(
-                message[0].substring(message[0].indexOf("{apiVersion")).replace("generateName: db-", "name: recovery"));
+        admin.apply(message[0]
+                .substring(message[0].indexOf("{apiVersion"))
+                .replace("name: recover-" + survivor, "name: recovery"));
         Await.until(
                 "it is restored",
                 () -> ready(restore(recovery), "Restored").isPresent(),

@@ -103,7 +103,7 @@ public final class BackupConversion {
     }
 
     private static Map<String, Object> restoreToHub(Map<String, Object> old) {
-        return bodyToHub(old, spec -> {
+        var converted = bodyToHub(old, spec -> {
             var hub = new LinkedHashMap<String, Object>();
             if (JsonTree.at(spec, "etcdCluster", "name") instanceof String name) {
                 hub.put("cluster", name);
@@ -111,6 +111,10 @@ public final class BackupConversion {
             storeToHub(spec, "backupStorageType", hub);
             return hub;
         });
+        if (Boolean.TRUE.equals(JsonTree.at(old, "status", "succeeded"))) { // it must not be carried out again
+            JsonTree.put(converted, "a snapshot that the CoreOS operator has restored", "status", "restored");
+        }
+        return converted;
     }
 
     private static Map<String, Object> restoreFromHub(Map<String, Object> hub) {

@@ -178,6 +178,118 @@ class EtcdRestoreTest {
         }
     }
 
+    private static void reports(Sim sim, TestCluster cluster, String text) {
+        sim.eventually(
+                TestCluster.CONVERGED, text, () -> restore(cluster).toString().contains(text));
+    }
+
+    @Test
+    void aRestoreThatIsCreatedAgainFromItsManifestDoesNotActAgain() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 1, true);
+            restore(sim, 1, cluster);
+            cluster.kubernetes().delete(RESTORES + "/" + TestCluster.NAME);
+            sim.pass(Duration.ofSeconds(5));
+
+            restore(cluster, "\"store\": " + STORE);
+
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(cluster.model().clusters()).hasSize(2);
+            reports(sim, cluster, "AlreadyRestored");
+        }
+    }
+
+    @Test
+    void aRefusedRestoreDoesNotActWhenItsCauseGoesAwayButWhenItIsEdited() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 1, true);
+            restore(cluster, "\"store\": " + STORE);
+            reports(sim, cluster, "there is no snapshot");
+
+            backUp(sim, cluster);
+
+            sim.pass(Duration.ofMinutes(6));
+            assertThat(cluster.model().clusters()).hasSize(1);
+            reports(sim, cluster, "SnapshotMissing");
+
+            cluster.kubernetes().patch(RESTORES + "/" + TestCluster.NAME, "{\"spec\": {\"snapshotOf\": \"db\"}}");
+            isRestored(sim, cluster);
+        }
+    }
+
+    @Test
+    void aRestoreThatCouldNotBeginDoesNotActMuchLater() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 1, true);
+            backUp(sim, cluster);
+            cluster.editSpec("paused", "true");
+            restore(cluster, "\"store\": " + STORE);
+            sim.pass(Duration.ofMinutes(17));
+
+            cluster.editSpec("paused", "false");
+
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(cluster.model().clusters()).hasSize(1);
+            reports(sim, cluster, "Expired");
+        }
+    }
+
+    @Test
+    void aFailureOfEtcdutlIsReportedWithItsFirstCauseAndRepeatedOnAnEmptyFolder() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 1, true);
+            backUp(sim, cluster);
+            cluster.runtime().snapshots().failNextRestore("no space left on device");
+
+            restore(cluster, "\"store\": " + STORE);
+
+            reports(sim, cluster, "no space left on device");
+            sim.pass(Duration.ofSeconds(40));
+            assertThat(restore(cluster).toString()).contains("no space left on device");
+            isRestored(sim, cluster);
+        }
+    }
+
+    @Test
+    void aNewClusterRepeatsItsRestoreAfterAFailureOfEtcdutl() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = running(sim, 1, true);
+            var saved = backUp(sim, cluster);
+            cluster.deleteResource();
+            cluster.isGone();
+            cluster.runtime().snapshots().failNextRestore("no space left on device");
+            cluster.editSpec("restoreFrom", "{\"store\": " + STORE + "}");
+
+            cluster.createOnVolumes(1);
+
+            sim.pass(Duration.ofSeconds(50));
+            assertThat(cluster.state().condition("Ready")).contains("no space left on device");
+            cluster.converges(1);
+            assertThat(keys(cluster)).containsAllEntriesOf(saved);
+            assertThat(cluster.kubernetes().list(TestCluster.PODS).toString()).doesNotContain("initContainers");
+        }
+    }
+
+    @Test
+    void noMemberKeepsTheAccessToTheStoreAndTheOldVolumesAreKeptForTheWayBack() {
+        for (boolean persistent : List.of(true, false)) {
+            try (var sim = Sim.seeded(1)) {
+                var cluster = running(sim, 1, persistent);
+                String old = cluster.state().listed().iterator().next();
+
+                restore(sim, 1, cluster);
+
+                assertThat(cluster.kubernetes().list(TestCluster.PODS).toString())
+                        .doesNotContain("initContainers");
+                if (persistent) {
+                    assertThat(cluster.kubernetes().get(TestCluster.CLAIMS + "/" + old))
+                            .isPresent();
+                    assertThat(restore(cluster).get("status").toString()).contains("claimName: " + old);
+                }
+            }
+        }
+    }
+
     @Test
     void aDeletedRestoreLeavesTheClusterAsItWas() {
         try (var sim = Sim.seeded(1)) {

@@ -38,7 +38,10 @@ final class RolloutChecks {
     boolean willDiffer(String member) {
         var pod = annotation(cluster.get(TestCluster.PODS + "/" + member));
         var claim = annotation(cluster.get(TestCluster.CLAIMS + "/" + member));
-        return pod.isPresent() && claim.isPresent() && !pod.equals(claim);
+        boolean hasRestored = cluster.get(TestCluster.PODS + "/" + member)
+                .filter(found -> !Json.objects(found, "spec", "initContainers").isEmpty())
+                .isPresent();
+        return pod.isPresent() && claim.isPresent() && (!pod.equals(claim) || hasRestored);
     }
 
     /**

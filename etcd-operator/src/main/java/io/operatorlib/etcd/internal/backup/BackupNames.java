@@ -69,7 +69,8 @@ public final class BackupNames {
         return start + "-" + hash(name) + suffix;
     }
 
-    static String hash(String text) {
+    /** Eight hexadecimal digits. */
+    public static String hash(String text) {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest).substring(0, HASH);

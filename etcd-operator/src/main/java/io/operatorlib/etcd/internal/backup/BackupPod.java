@@ -20,6 +20,7 @@ import java.util.Set;
  * The parts of a Job's pod that are reported. The rest of it is not cached.
  *
  * @param job UID of the Job
+ * @param started whether its container runs or has run
  * @param ended whether its container has terminated
  * @param message the termination message, which is the result of the snapshot
  * @param trouble why it does not run; empty if nothing is wrong
@@ -30,6 +31,7 @@ record BackupPod(
         String job,
         Map<String, String> annotations,
         Instant madeAt,
+        boolean started,
         boolean ended,
         String message,
         String trouble) {
@@ -53,6 +55,10 @@ record BackupPod(
                 controller(meta),
                 BackupNames.map(meta.getAnnotations()),
                 made == null ? Instant.EPOCH : made.toInstant(),
+                end.isPresent()
+                        || containers.stream()
+                                .anyMatch(any ->
+                                        any.getState() != null && any.getState().getRunning() != null),
                 end.isPresent(),
                 end.map(state -> state.getMessage()).orElse(""),
                 PodProblem.of(pod).orElse(""));

@@ -77,7 +77,10 @@ public final class BackupReconciler {
             return report.blocked(
                     "ClusterHibernated", "the cluster " + source.name() + " has no members: set its size");
         }
-        var plan = report.plan();
+        if (current.isEmpty() && source.isStarting()) { // a Job would use up its tries
+            return report.waiting("the snapshot begins when the cluster " + source.name() + " has voting members");
+        }
+        var plan = report.plan(Optional.empty());
         for (var cronJob : seen.owned(V1CronJob.class)) {
             plan = plan.delete(cronJob);
         }
@@ -95,7 +98,11 @@ public final class BackupReconciler {
                         Duration.ofSeconds(Objects.requireNonNull(schedule.intervalSeconds())),
                         Objects.requireNonNullElse(seen.meta().creationTimestamp(), Instant.EPOCH));
         String zone = Objects.requireNonNullElse(schedule.timeZone(), "Etc/UTC");
-        return prepared(report(jobs, Optional.of(cron)).plan()).apply(resources.cronJob(cron, zone));
+        var suspended = Boolean.TRUE.equals(schedule.suspend())
+                ? Optional.of("spec.schedule.suspend is true")
+                : Optional.of("the cluster " + source.name() + " is hibernated").filter(any -> source.hibernated());
+        return prepared(report(jobs, Optional.of(cron)).plan(suspended))
+                .apply(resources.cronJob(cron, zone, suspended.isPresent()));
     }
 
     /** Adds what the pods of a Job need before they can start. */

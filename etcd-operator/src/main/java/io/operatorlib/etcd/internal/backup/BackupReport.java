@@ -1,22 +1,31 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Reports the results of Jobs as status, conditions and Events. */
 final class BackupReport {
     static final String VERIFIED = "Verified";
+
+    /** A pod starts within seconds. One that is refused, or whose volume cannot be mounted, tells that in Events only. */
+    private static final Duration START = Duration.ofSeconds(45);
+
+    /** A write that has failed so often in a row is not just in a race. */
+    private static final int LASTING = 5;
 
     private final Observed<BackupSpec, BackupStatus> seen;
     private final List<BackupJob> jobs;
@@ -41,11 +50,30 @@ final class BackupReport {
                 .warningEvent(reason, message);
     }
 
-    /** A plan that only reports. */
-    Plan<BackupStatus> plan() {
+    /** A plan that only reports what the first Job waits for. */
+    Plan<BackupStatus> waiting(String message) {
+        return Plan.of(status()).condition(Condition.ready(false, Waiting.PENDING, message));
+    }
+
+    /**
+     * A plan that only reports.
+     *
+     * @param suspended why the schedule makes no Jobs; empty if it does
+     */
+    Plan<BackupStatus> plan(Optional<String> suspended) {
         var status = status();
-        var ready = ready(status);
+        var ready = refusal()
+                .or(() -> suspended.map(why -> Condition.ready(true, "Suspended", "no snapshots are taken: " + why)))
+                .orElseGet(() -> ready(status));
         var plan = Plan.of(status).condition(ready);
+        var overdue = jobs.stream()
+                .flatMap(job -> waitsSince(job).stream())
+                .map(since -> since.plus(START))
+                .filter(seen.now()::isBefore)
+                .min(Comparator.naturalOrder());
+        if (overdue.isPresent()) {
+            plan = plan.requeueAfter(Duration.between(seen.now(), overdue.get()));
+        }
         var snapshot = status.snapshot();
         if (snapshot != null) {
             plan = plan.condition(verified(snapshot))
@@ -61,8 +89,9 @@ final class BackupReport {
     /** Reasons of a backup that is under way. */
     private static final class Waiting {
         static final String RUNNING = "Running";
+        static final String PENDING = "Pending";
         static final String SCHEDULED = "Scheduled";
-        static final Set<String> REASONS = Set.of(RUNNING, SCHEDULED);
+        static final Set<String> REASONS = Set.of(PENDING, RUNNING, SCHEDULED);
     }
 
     private static Condition verified(BackupStatus.Snapshot snapshot) {
@@ -127,48 +156,116 @@ final class BackupReport {
     }
 
     Condition ready() {
-        return ready(status());
+        return refusal().orElseGet(() -> ready(status()));
     }
 
+    /** Why the objects of this backup cannot be written. */
+    private Optional<Condition> refusal() {
+        if (!(seen.lastOutcome() instanceof Outcome.Failed failed)) {
+            return Optional.empty();
+        }
+        String what = failed.step() + ": " + failed.message();
+        if (failed.cause() == Outcome.Cause.ALREADY_EXISTS) {
+            return Optional.of(Condition.ready(
+                    false, "NameTaken", what + ". Delete that object, or create the EtcdBackup with another name"));
+        }
+        return failed.refused() || failed.times() >= LASTING
+                ? Optional.of(Condition.ready(false, "ObjectRefused", "the API server refuses " + what))
+                : Optional.empty();
+    }
+
+    /** A Job that is under way counts if it is in trouble; otherwise the last one that has finished. */
     private Condition ready(BackupStatus status) {
-        if (seen.lastOutcome() instanceof Outcome.Failed failed && failed.refused()) {
+        var newestFirst = new ArrayList<>(jobs);
+        Collections.reverse(newestFirst);
+        return newestFirst.stream()
+                .flatMap(job -> job.finished() ? Stream.of(finished(job, status)) : trouble(job).stream())
+                .findFirst()
+                .orElseGet(this::withoutResult);
+    }
+
+    private Condition withoutResult() {
+        if (cron.isPresent() && !seen.owned(V1CronJob.class).isEmpty()) {
             return Condition.ready(
-                    false, "ObjectRefused", "the API server refuses " + failed.step() + ": " + failed.message());
+                    true, Waiting.SCHEDULED, "the next snapshot is taken at the next time of " + cron.get());
         }
-        var last = last();
-        if (last == null) {
-            return cron.isPresent()
-                    ? Condition.ready(
-                            false, Waiting.SCHEDULED, "the first snapshot is taken at the next time of " + cron.get())
-                    : Condition.ready(false, Waiting.RUNNING, "the snapshot begins");
+        if (!jobs.isEmpty()) {
+            return Condition.ready(
+                    false,
+                    Waiting.RUNNING,
+                    "the Job " + jobs.get(jobs.size() - 1).name() + " takes a snapshot");
         }
-        if (last.complete()) {
-            return Condition.ready(true, "SnapshotStored", success(last, status));
-        }
-        var failure = failure(last);
-        if (last.failure() != null) {
-            return failure.map(result -> Condition.ready(false, result.reason(), result.message()))
+        return cron.isPresent()
+                ? Condition.ready(false, Waiting.SCHEDULED, "the CronJob is being created")
+                : Condition.ready(false, Waiting.RUNNING, "the snapshot begins");
+    }
+
+    private Condition finished(BackupJob job, BackupStatus status) {
+        if (!job.complete()) {
+            return failure(job)
+                    .map(result -> Condition.ready(false, result.reason(), result.message()))
                     .orElseGet(() -> Condition.ready(
-                            false, ProgramResult.NO_RESULT, "the Job " + last.name() + " failed: " + last.failure()));
+                            false, ProgramResult.NO_RESULT, "the Job " + job.name() + " failed: " + job.failure()));
         }
-        var trouble = pods(last)
+        String success = success(job, status);
+        var result = results(job).stream()
+                .filter(ProgramResult.Stored.class::isInstance)
+                .map(ProgramResult.Stored.class::cast)
+                .findFirst();
+        return result.map(ProgramResult.Stored::retentionFailure)
+                .map(why -> Condition.ready(
+                        false,
+                        "RetentionFailed",
+                        success + ", but older ones stay: " + why
+                                + ". If the store deletes them by its own rules, remove spec.schedule.keep"))
+                .orElseGet(() -> Condition.ready(
+                        true,
+                        "SnapshotStored",
+                        success
+                                + result.map(ProgramResult.Stored::warning)
+                                        .map("; "::concat)
+                                        .orElse("")));
+    }
+
+    /** What keeps a Job that has not finished from its snapshot. */
+    private Optional<Condition> trouble(BackupJob job) {
+        var ofPod = pods(job)
                 .map(BackupPod::trouble)
                 .filter(text -> !text.isEmpty())
                 .findFirst();
-        if (trouble.isPresent()) {
-            return Condition.ready(false, "PodNotRunning", "the pod of the Job " + last.name() + ": " + trouble.get());
-        }
-        return failure.map(result ->
-                        Condition.ready(false, result.reason(), result.message() + " (the Job tries it again)"))
-                .orElseGet(
-                        () -> Condition.ready(false, Waiting.RUNNING, "the Job " + last.name() + " takes a snapshot"));
+        return ofPod.map(text -> notRunning("the pod of the Job " + job.name() + ": " + text))
+                .or(() -> waitsSince(job)
+                        .filter(since -> !seen.now().isBefore(since.plus(START)))
+                        .map(since -> notRunning(notStarted(job))))
+                .or(() -> failure(job)
+                        .map(result -> Condition.ready(
+                                false, result.reason(), result.message() + " (the Job tries it again)")));
     }
 
-    /** The newest Job with a result; the newest of all if none has one. */
-    private @Nullable BackupJob last() {
-        var finished = jobs.stream().filter(BackupJob::finished).toList();
-        var candidates = finished.isEmpty() ? jobs : finished;
-        return candidates.isEmpty() ? null : candidates.get(candidates.size() - 1);
+    private static Condition notRunning(String message) {
+        return Condition.ready(false, "PodNotRunning", message);
+    }
+
+    /** Since when a Job waits for its first pod, or for a pod to start; empty if it does not. */
+    private Optional<Instant> waitsSince(BackupJob job) {
+        if (job.finished() || job.terminating()) {
+            return Optional.empty();
+        }
+        return pods(job).findAny().isEmpty()
+                ? Optional.of(job.madeAt())
+                : pods(job).filter(pod -> !pod.started()).map(BackupPod::madeAt).findFirst();
+    }
+
+    private String notStarted(BackupJob job) {
+        return pods(job)
+                .filter(pod -> !pod.started())
+                .findFirst()
+                .map(pod ->
+                        "the pod of the Job " + job.name() + " has not started: a Secret may be missing, or a volume in"
+                                + " use on another node. kubectl describe pod " + pod.name() + " shows the cause")
+                .orElse("the Job " + job.name()
+                        + " has no pod: a quota or a policy may refuse it, or its ServiceAccount"
+                        + " may be missing. kubectl describe job " + job.name() + " shows the cause");
     }
 
     private Optional<ProgramResult.Failed> failure(BackupJob job) {

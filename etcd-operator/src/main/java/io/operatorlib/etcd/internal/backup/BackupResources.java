@@ -91,24 +91,37 @@ public final class BackupResources {
                 .metadata(seen.ownedMeta(name)
                         .labels(BackupNames.labels())
                         .annotations(BackupNames.annotations(seen.meta())))
-                .spec(jobSpec());
+                .spec(jobSpec(retention()));
     }
 
-    /** The Job for a {@link SnapshotRequest}. */
+    /** The Job for a {@link SnapshotRequest}. Its snapshot is the way back from an upgrade, so no retention deletes it. */
     V1Job requestedJob(String name) {
         var annotations = new TreeMap<>(BackupNames.annotations(seen.meta()));
         annotations.put(BackupNames.REQUESTED, "true");
-        return job(name)
-                .metadata(seen.ownedMeta(name).labels(BackupNames.labels()).annotations(annotations));
+        return new V1Job()
+                .metadata(seen.ownedMeta(name).labels(BackupNames.labels()).annotations(annotations))
+                .spec(jobSpec(List.of("--owner", owner() + "/upgrade")));
     }
 
-    V1CronJob cronJob(String cron, String timeZone) {
+    /** By name, so that a backup which is deleted and created again goes on with its retention. */
+    private String owner() {
+        return seen.meta().namespace() + "/" + seen.meta().name();
+    }
+
+    private List<String> retention() {
+        var schedule = seen.spec().schedule();
+        return schedule == null || schedule.keep() == null
+                ? List.of("--owner", owner())
+                : List.of("--owner", owner(), "--keep", schedule.keep().toString());
+    }
+
+    V1CronJob cronJob(String cron, String timeZone, boolean suspended) {
         return new V1CronJob()
                 .metadata(meta())
                 .spec(new V1CronJobSpec()
                         .schedule(cron)
                         .timeZone(timeZone)
-                        .suspend(source.hibernated())
+                        .suspend(suspended)
                         .concurrencyPolicy("Forbid")
                         .startingDeadlineSeconds(LATEST_START_SECONDS)
                         .successfulJobsHistoryLimit(1)
@@ -117,14 +130,14 @@ public final class BackupResources {
                                 .metadata(new V1ObjectMeta()
                                         .labels(BackupNames.labels())
                                         .annotations(BackupNames.annotations(seen.meta())))
-                                .spec(jobSpec())));
+                                .spec(jobSpec(retention()))));
     }
 
     private V1ObjectMeta meta() {
         return seen.ownedMeta(BackupNames.common(seen.meta())).labels(BackupNames.labels());
     }
 
-    private V1JobSpec jobSpec() {
+    private V1JobSpec jobSpec(List<String> retention) {
         Long timeout = seen.spec().timeoutSeconds();
         var longest = timeout == null || timeout == 0 ? LONGEST_SNAPSHOT : Duration.ofSeconds(timeout);
         return new V1JobSpec()
@@ -135,12 +148,12 @@ public final class BackupResources {
                         .metadata(new V1ObjectMeta()
                                 .labels(BackupNames.labels())
                                 .annotations(BackupNames.annotations(seen.meta())))
-                        .spec(pod()));
+                        .spec(pod(retention)));
     }
 
-    private V1PodSpec pod() {
+    private V1PodSpec pod(List<String> retention) {
         var access = new SnapshotAccess(seen.spec().store(), seen.spec().volume());
-        var container = program(CONTAINER, image, arguments(access));
+        var container = program(CONTAINER, image, arguments(access, retention));
         access.mount(container);
         var spec = new V1PodSpec()
                 .restartPolicy("Never")
@@ -186,7 +199,9 @@ public final class BackupResources {
         return new V1Container()
                 .name(name)
                 .image(image)
-                .args(arguments)
+                .args(arguments.stream().map(BackupResources::literal).toList())
+                // Java reads arguments, variables and the names of files as ASCII without this
+                .addEnvItem(new V1EnvVar().name("LC_CTYPE").value("C.UTF-8"))
                 // the image limits Java to its fast compiler, with which hashes and TLS take twice the time
                 .addEnvItem(new V1EnvVar().name("JDK_JAVA_OPTIONS").value("-XX:TieredStopAtLevel=4"))
                 .terminationMessagePolicy("FallbackToLogsOnError")
@@ -200,7 +215,12 @@ public final class BackupResources {
                 .addVolumeMountsItem(new V1VolumeMount().name(SCRATCH).mountPath("/tmp"));
     }
 
-    private List<String> arguments(SnapshotAccess access) {
+    /** Keeps the kubelet from replacing {@code $(NAME)} with the value of a variable, which may be a password. */
+    static String literal(String text) {
+        return text.replace("$", "$$");
+    }
+
+    private List<String> arguments(SnapshotAccess access, List<String> retention) {
         var arguments = new ArrayList<>(List.of(
                 "snapshot",
                 "save",
@@ -211,9 +231,9 @@ public final class BackupResources {
                 "--target",
                 access.url()));
         arguments.addAll(access.options());
-        var schedule = seen.spec().schedule();
-        if (schedule != null && schedule.keep() != null) {
-            arguments.addAll(List.of("--keep", schedule.keep().toString()));
+        arguments.addAll(retention);
+        if (!source.members().isEmpty()) {
+            arguments.addAll(List.of("--members", String.join(",", source.members())));
         }
         Long timeout = seen.spec().timeoutSeconds();
         if (timeout != null && timeout > 0) {
@@ -221,6 +241,7 @@ public final class BackupResources {
         }
         if (source.resource().isPresent()) {
             arguments.addAll(List.of("--resource", CLUSTER_MOUNT + "/" + CLUSTER_FILE));
+            arguments.addAll(List.of("--cluster-uid", source.resource().get().uid()));
         }
         return arguments;
     }

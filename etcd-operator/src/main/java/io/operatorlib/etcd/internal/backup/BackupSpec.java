@@ -66,14 +66,18 @@ public record BackupSpec(
             Integer keep,
 
             @Description(
-                    "When snapshots are taken, as a cron expression with five fields, for example 30 2 * * * for half past"
-                            + " two every night.")
+                    "When snapshots are taken, as a cron expression with five fields, for example 30 4 * * * for half past"
+                            + " four every night. A time that the change to summer time skips is missed that night.")
             @MaxLength(256)
             @Nullable
             String cron,
 
             @Description("Time zone of cron, for example Europe/Berlin. Default: Etc/UTC.") @MaxLength(64) @Nullable
-            String timeZone) {}
+            String timeZone,
+
+            @Description("Whether no further snapshots are taken. One that has begun is finished. Default: false.")
+            @Nullable
+            Boolean suspend) {}
 
     /** The kind with this spec. */
     public static final Kind<BackupSpec, BackupStatus> KIND =

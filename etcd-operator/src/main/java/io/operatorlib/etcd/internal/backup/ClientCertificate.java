@@ -38,7 +38,7 @@ public record ClientCertificate(String secret, Files files) {
     }
 
     private static V1EnvVar variable(String name, String file) {
-        return new V1EnvVar().name(name).value(MOUNT + file);
+        return new V1EnvVar().name(name).value(BackupResources.literal(MOUNT + file));
     }
 
     /** The volume that {@link #mount} needs in the pod. */

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param size the desired number of members; 1 if it is missing
  * @param json a manifest that can be applied: the labels and the spec as the user wrote them, with all fields
  */
-record ClusterCopy(String namespace, String name, int size, String json) {
+record ClusterCopy(String namespace, String name, String uid, int size, String json) {
     private static final TypeToken<Map<String, Object>> LEGACY = new TypeToken<>() {};
 
     /** The clusters, without the fields that only the operator writes. */
@@ -47,6 +47,7 @@ record ClusterCopy(String namespace, String name, int size, String json) {
         return new ClusterCopy(
                 meta.has("namespace") ? meta.get("namespace").getAsString() : "",
                 meta.get("name").getAsString(),
+                meta.has("uid") ? meta.get("uid").getAsString() : "",
                 size == null || !size.isJsonPrimitive() ? 1 : size.getAsInt(),
                 new GsonBuilder().disableHtmlEscaping().create().toJson(copy));
     }

@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which connections a member accepts from clients. It differs from the spec of its cluster until a change is rolled out.
  *
+ * @param voter whether the operator has seen it vote
  * @param tls null for plain text
  */
 record MemberEncryption(
-        String namespace, String cluster, @Nullable TlsSpec tls) {
+        String namespace,
+        String cluster,
+        String name,
+        boolean voter,
+        @Nullable TlsSpec tls) {
     private static final Gson GSON = new Gson();
 
     static final Selection<V1Pod, MemberEncryption> SELECTION = Selection.of(V1Pod.class)
@@ -32,6 +37,8 @@ record MemberEncryption(
         return new MemberEncryption(
                 Objects.requireNonNullElse(meta.getNamespace(), ""),
                 BackupNames.map(meta.getLabels()).getOrDefault(Labels.CLUSTER, ""),
+                Objects.requireNonNullElse(meta.getName(), ""),
+                Labels.VOTER.equals(BackupNames.map(meta.getLabels()).get(Labels.ROLE)),
                 Optional.ofNullable(BackupNames.map(meta.getAnnotations()).get(Annotations.TEMPLATE))
                         .map(json -> GSON.fromJson(json, Template.class))
                         .map(Template::tls)

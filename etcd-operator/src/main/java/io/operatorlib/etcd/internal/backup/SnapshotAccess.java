@@ -135,6 +135,7 @@ public record SnapshotAccess(
         var keys = store != null && store.type() == StoreSpec.Type.OSS ? OSS_KEYS : KEYS;
         new TreeMap<>(keys).forEach((name, key) -> container.addEnvItem(variable(name, secret, key, true)));
         container
+                .addEnvItem(new V1EnvVar().name("STORE_SECRET").value(BackupResources.literal(secret)))
                 .addEnvItem(
                         new V1EnvVar().name("AWS_SHARED_CREDENTIALS_FILE").value(CREDENTIALS_MOUNT + "/credentials"))
                 .addEnvItem(new V1EnvVar().name("AWS_CONFIG_FILE").value(CREDENTIALS_MOUNT + "/config"))

@@ -15,11 +15,17 @@ import java.util.regex.Pattern;
  * The etcd cluster of which snapshots are taken.
  *
  * @param name under which its snapshots are stored
- * @param resource the EtcdCluster; empty if it is none of this namespace
+ * @param members the client URLs of the voting members. The Service has no endpoints while they have no quorum
+ * @param resource the EtcdCluster; empty if it is none of this namespace, or if an endpoint is not one of its own: its
+ *     credentials must not go there
  * @param certificate of the cluster's clients, if it has TLS
  */
 record SnapshotSource(
-        String name, List<String> endpoints, Optional<ClusterCopy> resource, Optional<ClientCertificate> certificate) {
+        String name,
+        List<String> endpoints,
+        List<String> members,
+        Optional<ClusterCopy> resource,
+        Optional<ClientCertificate> certificate) {
     /** The Service of an EtcdCluster for its clients is named after it, here and with the CoreOS operator. */
     private static final String CLIENT = "-client";
 
@@ -33,10 +39,22 @@ record SnapshotSource(
 
     static SnapshotSource of(Observed<BackupSpec, BackupStatus> seen) {
         String name = name(seen.resource());
-        var endpoints = Objects.requireNonNullElse(seen.spec().endpoints(), List.<String>of());
+        String domain = "." + seen.meta().namespace() + ".svc";
+        var given = Objects.requireNonNullElse(seen.spec().endpoints(), List.<String>of());
+        // the operator cannot tell the domain of the Kubernetes cluster from another one, and the short name needs
+        // neither
+        var endpoints = given.stream()
+                .map(url -> url.replaceFirst(
+                        "^(https?://" + Pattern.quote(name + CLIENT + domain)
+                                + ")[.](?!cluster[.]local(:|/|$))[-.a-z0-9]+",
+                        "$1"))
+                .toList();
         var resource = seen.watched(ClusterCopy.class).stream()
                 .filter(cluster -> cluster.name().equals(name))
                 .findFirst();
+        if (resource.isEmpty() || !endpoints.stream().allMatch(url -> isOwn(url, name, seen.meta()))) {
+            return new SnapshotSource(name, given, List.of(), Optional.empty(), Optional.empty());
+        }
         // a Job cannot be changed, so it gets what members accept now and what they will accept after a rollout
         var members = seen.watched(MemberEncryption.class);
         var declared = resource.flatMap(ClusterCopy::tls);
@@ -47,16 +65,42 @@ record SnapshotSource(
         boolean required = declared.filter(TlsSpec::isRequired).isPresent();
         boolean plain = !required
                 || members.stream().anyMatch(member -> member.required().isEmpty());
-        String address = name + CLIENT + "." + seen.meta().namespace() + ".svc:" + EtcdCluster.CLIENT_PORT;
-        var urls = new ArrayList<String>();
+        var schemes = new ArrayList<String>();
         if (required || members.stream().anyMatch(member -> member.required().isPresent())) {
-            urls.add("https://" + address);
+            schemes.add("https://");
         }
         if (plain) {
-            urls.add("http://" + address);
+            schemes.add("http://");
         }
-        var certificate = former.or(() -> declared).map(tls -> ClientCertificate.of(name, tls));
-        return new SnapshotSource(name, endpoints.isEmpty() ? urls : endpoints, resource, certificate);
+        String end = domain + ":" + EtcdCluster.CLIENT_PORT;
+        return new SnapshotSource(
+                name,
+                endpoints.isEmpty()
+                        ? schemes.stream()
+                                .map(scheme -> scheme + name + CLIENT + end)
+                                .toList()
+                        : endpoints,
+                members.stream()
+                        .filter(MemberEncryption::voter)
+                        .flatMap(member -> schemes.stream().map(scheme -> scheme + member.name() + "." + name + end))
+                        .sorted()
+                        .toList(),
+                resource,
+                former.or(() -> declared).map(tls -> ClientCertificate.of(name, tls)));
+    }
+
+    /** Tells whether a URL is nothing but the client Service, the headless Service or a member of a cluster. */
+    private static boolean isOwn(String url, String cluster, Meta backup) {
+        String name = Pattern.quote(cluster);
+        String namespace = "[.]" + Pattern.quote(backup.namespace());
+        String svc = "[.]svc([.]cluster[.]local)?";
+        return url.matches("https?://(" + name + "(" + CLIENT + ")?(" + namespace + "(" + svc + ")?)?|[-a-z0-9]+[.]"
+                + name + namespace + svc + ")(:[0-9]+)?/?");
+    }
+
+    /** Tells whether it is an EtcdCluster none of whose members has voted yet. */
+    boolean isStarting() {
+        return resource.isPresent() && members.isEmpty();
     }
 
     /** Tells whether a snapshot can succeed without the certificate, whose Secret may not exist yet. */

@@ -46,10 +46,17 @@ public record ManifestImport(String manifests, List<String> notes) {
             var spec = spec(object);
             manifests.add(ManifestYaml.write(today("EtcdCluster", metadata, spec)));
             notes(spec).forEach(note -> notes.add(what + note));
+        } else if (kind.equals("EtcdRestore")
+                && apiVersion.equals(V1BETA2)
+                && !Trees.object(object, "status").isEmpty()) {
+            notes.add(
+                    what + " is left out: the CoreOS operator has dealt with it, and it would replace the data again");
         } else if (apiVersion.equals(V1BETA2) && BackupConversion.KINDS.contains(kind)) {
             manifests.add(
                     ManifestYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
-            notes.add(what + " is converted, but this release of the operator neither takes nor restores backups");
+            if (kind.equals("EtcdRestore")) {
+                notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
+            }
         } else {
             notes.add(what + " (" + apiVersion + ") is left out: it is not a resource of the CoreOS etcd operator");
         }

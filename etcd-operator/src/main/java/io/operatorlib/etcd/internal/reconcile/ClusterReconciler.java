@@ -113,7 +113,7 @@ public final class ClusterReconciler {
             return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
                     .orElse(paused);
         }
-        var extensions = new Extensions(new SnapshotData(operatorImage), UpgradeSnapshot::new);
+        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new);
         var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();

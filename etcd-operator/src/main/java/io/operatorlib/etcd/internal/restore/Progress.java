@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the bootstrap record of a cluster tells about its restores.
  *
  * @param restoration the restore that is under way; null if there is none
- * @param finished the UIDs of the EtcdRestores that have been carried out
+ * @param finished the UIDs and decisions of the EtcdRestores that have been carried out
  */
 record Progress(String namespace, String cluster, @Nullable Restoration restoration, List<String> finished) {
     static final Selection<V1ConfigMap, Progress> SELECTION =

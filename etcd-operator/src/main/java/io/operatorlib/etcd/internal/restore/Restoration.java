@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param how the source of the data, in JSON
  * @param replaced the names of the old members' pods and volume claims; empty until they are replaced
  * @param source what was restored, for people; null until then
+ * @param decision see {@link RestoreSpec#decision}; null if an earlier release began the restore
+ * @param undo the way back; null until the members are replaced, and if there is none
  */
 public record Restoration(
         String request,
@@ -44,14 +46,19 @@ public record Restoration(
         String how,
         boolean keepVolumes,
         List<String> replaced,
-        @Nullable String source) {
+        @Nullable String source,
+        @Nullable String decision,
+        @Nullable Undo undo) {
     public static final String ANNOTATION = ExcludedMembers.ANNOTATION;
 
-    /** UIDs of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
+    /** UIDs and decisions of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
     private static final String FINISHED = EtcdCluster.GROUP + "/finished-restores";
 
     /** The request of an EtcdRestore says the same, so only a deleted one makes this list necessary. */
-    private static final int MOST_FINISHED = 100;
+    private static final int MOST_FINISHED = 1_000;
+
+    /** The revision with which the last restore went on. */
+    private static final String REVISION = EtcdCluster.GROUP + "/restored-revision";
 
     private static final Gson GSON = new Gson();
 
@@ -67,11 +74,22 @@ public record Restoration(
     }
 
     /** Tells whether an EtcdRestore has been carried out for this cluster. */
-    public static boolean isFinished(V1ConfigMap map, String restoreUid) {
-        return finished(map).contains(restoreUid);
+    public static boolean isFinished(V1ConfigMap map, RestoreRequest request) {
+        return finished(map).contains(request.restoreUid()) || finished(map).contains(request.decision());
     }
 
-    /** The UIDs of the EtcdRestores that have been carried out. */
+    /** The revision with which the last restore of the cluster went on; 0 if there was none, or if it is not known. */
+    static long lastRevision(V1ConfigMap map) {
+        return Optional.ofNullable(annotations(map).get(REVISION))
+                .map(Long::valueOf)
+                .or(() -> BootstrapRecord.read(map)
+                        .restore()
+                        .map(SeedRestore::parse)
+                        .map(SeedRestore::revision))
+                .orElse(0L);
+    }
+
+    /** The UIDs and decisions of the EtcdRestores that have been carried out. */
     public static List<String> finished(V1ConfigMap map) {
         return List.of(annotations(map).getOrDefault(FINISHED, "").trim().split(" +"));
     }
@@ -96,16 +114,20 @@ public record Restoration(
      * @param podUid that of the new member's pod
      * @param old the names of the old members' pods and volume claims
      */
-    public Map<String, ?> replace(Observed<?, ?> seen, String podUid, List<String> old, String what) {
+    public Map<String, ?> replace(
+            Observed<?, ?> seen, String podUid, List<String> old, String what, @Nullable Undo back) {
         var data =
                 new TreeMap<>(Objects.requireNonNull(next(seen).configMap(seen).getData()));
         data.remove(BootstrapRecord.RESTORE);
-        var after = new Restoration(request, restore, restoreUid, seed, token, template, how, keepVolumes, old, what);
+        var after = new Restoration(
+                request, restore, restoreUid, seed, token, template, how, keepVolumes, old, what, decision, back);
         var annotations = new LinkedHashMap<String, Object>();
         annotations.put(ANNOTATION, GSON.toJson(after));
         annotations.put(BootstrapRecord.RESTORED_DATA, GSON.toJson(data));
         annotations.put(BootstrapRecord.ARMED, GSON.toJson(Map.of(seed, podUid)));
         annotations.put(BootstrapRecord.FORMED, seed);
+        Optional.ofNullable(SeedRestore.parse(how).revision())
+                .ifPresent(revision -> annotations.put(REVISION, revision.toString()));
         annotations.put(BootstrapRecord.HIBERNATING, null);
         annotations.put(BootstrapRecord.CLUSTER_VERSION, null);
         annotations.put(BootstrapRecord.REFUSED, null);
@@ -114,15 +136,23 @@ public record Restoration(
 
     /** A merge patch that records the end, so that this EtcdRestore is never carried out again. */
     public Map<String, ?> finish(V1ConfigMap map) {
-        var all = new ArrayList<>(finished(map));
-        all.remove(restoreUid);
-        all.add(restoreUid);
         var annotations = new LinkedHashMap<String, Object>();
         annotations.put(
-                FINISHED,
-                String.join(" ", all.subList(Math.max(0, all.size() - MOST_FINISHED), all.size()))
-                        .trim());
+                FINISHED, finishedWith(map, decision == null ? List.of(restoreUid) : List.of(restoreUid, decision)));
         annotations.put(ANNOTATION, null);
         return Map.of("metadata", Map.of("annotations", annotations));
+    }
+
+    /** A merge patch that records decisions which an earlier release has carried out. */
+    static Map<String, ?> remember(V1ConfigMap map, List<String> decisions) {
+        return BootstrapRecord.annotate(FINISHED, finishedWith(map, decisions));
+    }
+
+    private static String finishedWith(V1ConfigMap map, List<String> more) {
+        var all = new ArrayList<>(finished(map));
+        all.removeAll(more);
+        all.addAll(more);
+        return String.join(" ", all.subList(Math.max(0, all.size() - MOST_FINISHED), all.size()))
+                .trim();
     }
 }

@@ -1,19 +1,26 @@
 package io.operatorlib.etcd.internal.restore;
 
+import io.operatorlib.etcd.internal.snapshot.EmptySnapshot;
 import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
+import io.operatorlib.etcd.internal.snapshot.content.ContentException;
+import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
+import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
+import io.operatorlib.etcd.internal.snapshot.content.RestoredDatabase;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import java.util.zip.GZIPInputStream;
 
 /**
  * The command {@code restore} of the operator's program, which the init containers of a restored member run before and after
@@ -21,18 +28,21 @@ import java.util.zip.GZIPInputStream;
  *
  * <pre>
  * restore fetch  --data-dir DIR --scratch DIR [options of snapshot fetch, without --into]
- * restore finish --data-dir DIR --scratch DIR
+ * restore finish --data-dir DIR --scratch DIR [--revision N [options of snapshot save]]
  * </pre>
  *
  * <p><b>Flow.</b> {@code fetch} empties the scratch folder and stores the snapshot there as {@code snapshot.db} → etcdutl makes
- * {@code data} of it in the same folder → {@code finish} moves that to the data directory and deletes the scratch folder.
+ * {@code data} of it in the same folder → {@code finish} raises its revision, clears its alarms, saves the data that is
+ * about to be replaced if it has options for that, moves {@code data} to the data directory and deletes the scratch folder.
  *
  * <p><b>Guarantees.</b> A data directory appears when it is complete, and one that exists is never changed. Kubernetes runs init
  * containers again when a pod gets a new sandbox, for example after a reboot. Then {@code fetch} asks no store, and gives etcdutl,
- * which cannot be skipped, a snapshot of one key, whose data {@code finish} discards.
+ * which cannot be skipped, an empty snapshot, whose data {@code finish} discards.
  */
 public final class RestoreCommand {
-    private static final String PLACEHOLDER = "placeholder.db.gz";
+    private static final String SNAPSHOT = "snapshot.db";
+
+    private static final int BUFFER = 1 << 16;
 
     private final Path data;
     private final Path scratch;
@@ -59,7 +69,8 @@ public final class RestoreCommand {
         boolean complete = arguments.size() >= 5
                 && List.of("fetch", "finish").contains(arguments.get(0))
                 && arguments.get(1).equals("--data-dir")
-                && arguments.get(3).equals("--scratch");
+                && arguments.get(3).equals("--scratch")
+                && (arguments.get(0).equals("fetch") || arguments.size() == 5 || hasRevision(arguments));
         if (!complete) {
             err.println("write restore fetch --data-dir DIR --scratch DIR and the options of snapshot fetch, or restore"
                     + " finish --data-dir DIR --scratch DIR");
@@ -68,22 +79,28 @@ public final class RestoreCommand {
         var command = new RestoreCommand(
                 Path.of(arguments.get(2)), Path.of(arguments.get(4)), arguments.subList(5, arguments.size()));
         try {
-            return arguments.get(0).equals("fetch") ? command.fetch(snapshot) : command.finish();
-        } catch (IOException e) {
+            return arguments.get(0).equals("fetch") ? command.fetch(snapshot) : command.finish(snapshot);
+        } catch (ContentException e) {
+            err.println("the database that etcdutl has made " + e.getMessage());
+            return 1;
+        } catch (IOException | SnapshotException e) {
             err.println("the volume of the member cannot be written: " + e);
             return 1;
         }
     }
 
+    private static boolean hasRevision(List<String> arguments) {
+        return arguments.size() >= 7
+                && arguments.get(5).equals("--revision")
+                && arguments.get(6).matches("[0-9]{1,18}");
+    }
+
     private int fetch(ToIntFunction<List<String>> snapshot) throws IOException {
         delete(scratch);
         Files.createDirectories(scratch);
-        Path file = scratch.resolve("snapshot.db");
+        Path file = scratch.resolve(SNAPSHOT);
         if (Files.exists(data)) {
-            try (var placeholder = new GZIPInputStream(
-                    Objects.requireNonNull(RestoreCommand.class.getResourceAsStream(PLACEHOLDER)))) {
-                Files.copy(placeholder, file);
-            }
+            EmptySnapshot.write(file);
             return 0;
         }
         var fetch = new ArrayList<>(List.of("fetch", "--into", file.toString()));
@@ -91,13 +108,48 @@ public final class RestoreCommand {
         return snapshot.applyAsInt(fetch);
     }
 
-    private int finish() throws IOException {
+    private int finish(ToIntFunction<List<String>> snapshot) throws IOException {
         if (!Files.exists(data)) {
+            // a cluster that starts empty continues no other, and its revisions must not say so
+            if (rest.size() >= 2 && !EmptySnapshot.isAt(scratch.resolve(SNAPSHOT))) {
+                prepare(scratch.resolve("data/member/snap/db"), Long.parseLong(rest.get(1)));
+            }
+            if (rest.size() > 2) {
+                var save = new ArrayList<>(List.of("save"));
+                save.addAll(rest.subList(2, rest.size()));
+                int exitCode = snapshot.applyAsInt(save);
+                if (exitCode != 0) {
+                    return exitCode;
+                }
+            }
             Files.move(scratch.resolve("data"), data, StandardCopyOption.ATOMIC_MOVE);
             FolderStore.synchronize(Objects.requireNonNull(data.toAbsolutePath().getParent()));
         }
         delete(scratch);
         return 0;
+    }
+
+    /** Raises the revision of a restored database to at least this one, and clears its alarms. It can be repeated. */
+    private static void prepare(Path database, long revision) throws IOException {
+        var index = new PageIndex();
+        try (var in = Files.newInputStream(database)) {
+            var buffer = new byte[BUFFER];
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                index.update(buffer, 0, read);
+            }
+        }
+        var folder = new FolderStore(Objects.requireNonNull(database.getParent()));
+        var tree = KeyTree.read(index, (at, length) -> folder.read(String.valueOf(database.getFileName()), at, length));
+        var patches = new ArrayList<>(RestoredDatabase.withoutAlarms(tree));
+        patches.addAll(RestoredDatabase.raisedTo(tree, Revisions.ofSnapshot(tree.revision(), revision)));
+        try (var file = FileChannel.open(database, StandardOpenOption.WRITE)) {
+            for (var patch : patches) {
+                while (patch.bytes().hasRemaining()) {
+                    file.write(patch.bytes(), patch.offset() + patch.bytes().position());
+                }
+            }
+            file.force(true);
+        }
     }
 
     private static void delete(Path folder) throws IOException {

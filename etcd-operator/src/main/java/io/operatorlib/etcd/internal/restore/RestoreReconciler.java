@@ -1,22 +1,34 @@
 package io.operatorlib.etcd.internal.restore;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.backup.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what to do for one {@code EtcdRestore}: it requests the restore from the controller of EtcdClusters, and reports how
  * that goes.
  *
  * <p><b>Guarantees.</b> There is at most one request, for one cluster. It is replaced if the spec is corrected before the cluster
- * has got the data, and never after that.
+ * has got the data, and never after that. It is created at first sight, because it records when the user has decided.
  */
 final class RestoreReconciler {
+    static final String EXPIRED = "Expired";
+
+    private static final String ENDED =
+            ". The restore has ended, and the cluster has not been changed: to try again, edit"
+                    + " the EtcdRestore, or delete it and create it again";
+
+    /** A restore that the controller of clusters begins at the last moment is seen here within this time. */
+    private static final Duration LAG = Duration.ofSeconds(30);
+
     private final Observed<RestoreSpec, RestoreStatus> seen;
     private final Optional<RestoreRequest> request;
     private final Optional<Progress> progress;
@@ -37,60 +49,131 @@ final class RestoreReconciler {
     private Plan<RestoreStatus> plan(Optional<String> operatorImage) {
         var done = request.flatMap(RestoreRequest::done);
         if (done.isPresent()) {
-            return restored(done.get());
-        }
-        if (progress.filter(known -> known.finished().contains(seen.meta().uid()))
-                .isPresent()) {
-            return restored(seen.status().map(RestoreStatus::restored).orElse("a snapshot"));
+            return restored(done.get(), request.flatMap(RestoreRequest::undo));
         }
         var current = progress.flatMap(Progress::current)
                 .filter(found -> found.restoreUid().equals(seen.meta().uid()));
         if (current.filter(Restoration::isReplaced).isPresent()) {
-            return Plan.of(status(Objects.requireNonNull(current.get().source())))
+            var undo = Optional.ofNullable(current.get().undo()).map(Undo::advice);
+            return Plan.of(status(Objects.requireNonNull(current.get().source()), undo))
                     .condition(not(
                             "MembersJoin",
                             "the member " + current.get().seed()
                                     + " serves the restored data, and the other members join it"));
         }
-        var problem = seen.spec().problem();
-        if (problem.isPresent()) {
-            return waiting("SpecInvalid", problem.get());
+        // the status is all that is left of a restore by the CoreOS operator
+        var reported = seen.status().map(RestoreStatus::restored).or(this::appliedAsFinished);
+        if (isFinished(seen.meta().uid()) || (request.isEmpty() && reported.isPresent())) {
+            return restored(reported.orElse("a snapshot"), seen.status().map(RestoreStatus::undo));
         }
-        String name = Objects.requireNonNull(seen.spec().cluster());
         var cluster = seen.watched(RestoredCluster.class).stream().findFirst();
-        if (cluster.isEmpty()) {
-            return waiting(
-                    "ClusterMissing",
-                    "there is no EtcdCluster " + name + " in the namespace "
-                            + seen.meta().namespace() + ": create it, and it gets the data");
-        }
+        var obstacle = obstacle(cluster, operatorImage);
+        String clusterUid = obstacle.isPresent() ? "" : cluster.orElseThrow().uid();
         if (request.isEmpty()) {
-            return requested(cluster.get(), operatorImage);
+            var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), seen.now());
+            return reported(obstacle, "the restore begins").create(RestoreRequest.configMap(seen, clusterUid, created));
         }
-        if (!request.get().clusterUid().equals(cluster.get().uid())) {
+        var asked = request.get();
+        boolean bound = !asked.clusterUid().isEmpty();
+        if (bound
+                && cluster.filter(any -> !any.uid().equals(asked.clusterUid())).isPresent()
+                && asked.cluster().equals(seen.spec().cluster())) {
             return waiting(
                     "ClusterReplaced",
-                    "this restore was for an earlier EtcdCluster " + name
+                    "this restore was for an earlier EtcdCluster " + asked.cluster()
                             + ": to restore the present one, create another EtcdRestore");
         }
-        if (!same(request.get().spec(), seen.spec())) {
-            return waiting("Restoring", "the restore begins again, because the spec was changed")
-                    .delete(request.get().named());
+        if (!asked.decision().equals(seen.spec().decision(asked.restore()))) {
+            return reported(obstacle, "the restore begins again, because the spec was changed")
+                    .delete(asked.named())
+                    .create(RestoreRequest.configMap(seen, clusterUid, seen.now()));
         }
-        return current.map(found -> restoring(found, cluster.get()))
-                .orElseGet(() -> problem(cluster.get())
-                        .map(text -> waiting("ClusterNotReady", text))
-                        .orElseGet(() -> waiting(
-                                "Pending",
-                                "the restore begins when the operator has observed the cluster, and other restores have"
-                                        + " ended")));
+        if (asked.refusal().isPresent()) {
+            return waiting(asked.refusal().get().reason(), asked.refusal().get().message() + ENDED);
+        }
+        if (current.isPresent() && cluster.isPresent()) {
+            return restoring(current.get(), cluster.get());
+        }
+        return pending(
+                asked,
+                obstacle.or(
+                        () -> cluster.flatMap(RestoreReconciler::problem).map(text -> not("ClusterNotReady", text))),
+                bound ? "" : clusterUid);
     }
 
-    private Plan<RestoreStatus> requested(RestoredCluster cluster, Optional<String> operatorImage) {
-        if (operatorImage.isEmpty()) {
-            return waiting("OperatorImageUnknown", OperatorImage.UNKNOWN);
+    /**
+     * The restore has not begun.
+     *
+     * @param clusterUid that of the cluster which the request can name from now on; empty if it stays as it is
+     */
+    private Plan<RestoreStatus> pending(RestoreRequest asked, Optional<Condition> obstacle, String clusterUid) {
+        var plan = reported(
+                obstacle,
+                "the restore begins when the operator has observed the cluster, and other restores have ended");
+        var end = asked.expiresAt().plus(LAG);
+        if (seen.now().isBefore(end)) {
+            return clusterUid.isEmpty()
+                    ? plan.requeueAfter(Duration.between(seen.now(), end))
+                    : plan.delete(asked.named()).create(RestoreRequest.configMap(seen, clusterUid, asked.declaredAt()));
         }
-        return waiting("Pending", "the restore begins").create(RestoreRequest.configMap(seen, cluster.uid()));
+        return isFinished(asked.decision()) || seen.spec().problem().isPresent()
+                ? plan
+                : waiting(
+                        EXPIRED,
+                        "the restore has not begun within " + RestoreRequest.PATIENCE.toMinutes() + " minutes"
+                                + obstacle.map(why -> " (" + why.message() + ")")
+                                        .orElse("") + ENDED);
+    }
+
+    private boolean isFinished(String uidOrDecision) {
+        return progress.filter(known -> known.finished().contains(uidOrDecision))
+                .isPresent();
+    }
+
+    /** The API server drops the status of a manifest that was exported from the CoreOS operator, and kubectl keeps a copy. */
+    private Optional<String> appliedAsFinished() {
+        try {
+            return Optional.ofNullable(
+                            seen.meta().annotations().get("kubectl.kubernetes.io/last-applied-configuration"))
+                    .map(json -> new Gson().fromJson(json, Applied.class))
+                    .map(Applied::status)
+                    .filter(Applied.Status::succeeded)
+                    .map(status -> "a snapshot that was restored before this manifest was exported");
+        } catch (JsonParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The part of a manifest of {@code v1beta2} that tells whether it has been carried out. */
+    record Applied(@Nullable Status status) {
+        record Status(boolean succeeded) {}
+    }
+
+    /** Why no cluster can be asked for this restore; empty if one can. */
+    private Optional<Condition> obstacle(Optional<RestoredCluster> cluster, Optional<String> operatorImage) {
+        var problem = seen.spec().problem();
+        if (problem.isPresent()) {
+            return Optional.of(not("SpecInvalid", problem.get()));
+        }
+        if (isFinished(seen.spec().decision(seen.meta().name()))) {
+            return Optional.of(not(
+                    "AlreadyRestored",
+                    "an EtcdRestore with this name and spec has been carried out for this cluster, so this one changes"
+                            + " nothing: delete it, or, to restore again, create one with another name"));
+        }
+        if (cluster.isEmpty()) {
+            return Optional.of(not(
+                    "ClusterMissing",
+                    "there is no EtcdCluster " + seen.spec().cluster() + " in the namespace "
+                            + seen.meta().namespace() + ": create it, and it gets the data"));
+        }
+        return operatorImage.isEmpty()
+                ? Optional.of(not("OperatorImageUnknown", OperatorImage.UNKNOWN))
+                : Optional.empty();
+    }
+
+    private static Plan<RestoreStatus> reported(Optional<Condition> obstacle, String otherwise) {
+        return Plan.of(RestoreStatus.NONE).condition(obstacle.orElseGet(() -> not("Pending", otherwise)));
     }
 
     /** Why the restore of a cluster does not begin. */
@@ -108,11 +191,9 @@ final class RestoreReconciler {
         var pod = seen.watched(PodView.class).stream()
                 .filter(any -> any.name().equals(restoration.seed()))
                 .findFirst();
-        var trouble = pod.flatMap(PodView::trouble);
-        if (trouble.isPresent()) {
-            return waiting(
-                    pod.flatMap(PodView::restoreFailure).orElse("PodNotRunning"),
-                    trouble.get() + ". The cluster has not been changed");
+        var failure = pod.map(RestoreAttempt::new).flatMap(RestoreAttempt::failure);
+        if (failure.isPresent()) {
+            return waiting(failure.get().reason(), failure.get().message() + ". The cluster has not been changed");
         }
         if (pod.filter(PodView::ready).isPresent()
                 && !cluster.failure().message().isEmpty()) {
@@ -126,23 +207,19 @@ final class RestoreReconciler {
                 "the new member " + restoration.seed() + " restores the data; the cluster has not been changed");
     }
 
-    private static boolean same(RestoreSpec one, RestoreSpec other) {
-        var gson = new Gson();
-        return gson.toJson(one).equals(gson.toJson(other));
-    }
-
-    private Plan<RestoreStatus> restored(String source) {
-        return Plan.of(status(source))
+    private Plan<RestoreStatus> restored(String source, Optional<String> undo) {
+        return Plan.of(status(source, undo))
                 .condition(Condition.ready(
                         true, "Restored", "the cluster " + seen.spec().cluster() + " has the data of " + source));
     }
 
-    private RestoreStatus status(String source) {
+    private RestoreStatus status(String source, Optional<String> undo) {
         return new RestoreStatus(
                 source,
                 seen.spec().member() == null
                         ? "writes after the snapshot"
-                        : "writes that the member did not have, which may be the last ones before the quorum was lost");
+                        : "writes that the member did not have, which may be the last ones before the quorum was lost",
+                undo.orElse(null));
     }
 
     private static Plan<RestoreStatus> waiting(String reason, String message) {

@@ -4,10 +4,14 @@ import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
@@ -26,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param uid of the ConfigMap, which changes when the EtcdRestore is corrected
  * @param restore name of the EtcdRestore
  * @param restoreUid UID of the EtcdRestore
- * @param outcome what was restored; null until that has happened
+ * @param clusterUid empty while the restore cannot be carried out for any cluster
+ * @param declaredAt when the user has decided on the restore
+ * @param annotations those that tell how it has ended
  */
 public record RestoreRequest(
         String namespace,
@@ -37,16 +43,25 @@ public record RestoreRequest(
         String cluster,
         String clusterUid,
         RestoreSpec spec,
-        Instant madeAt,
+        Instant declaredAt,
         boolean deleting,
-        @Nullable String outcome) {
+        Map<String, String> annotations) {
     private static final Gson GSON = new Gson();
 
     /** The value of the label {@code app} of requests, and of the pod of a member that restores. */
     public static final String APP = "etcd-restore";
 
     /** On a request: the cluster has the data, and the request must never be carried out again. */
-    public static final String OUTCOME = EtcdCluster.GROUP + "/outcome";
+    static final String OUTCOME = EtcdCluster.GROUP + "/outcome";
+
+    /** On a request that has been carried out: how to go back. */
+    private static final String UNDO = EtcdCluster.GROUP + "/undo";
+
+    /** On a request that has ended without a change of the cluster: the reason and the message, in JSON. */
+    private static final String REFUSAL = EtcdCluster.GROUP + "/refusal";
+
+    /** How long after its declaration a restore may begin, or be tried again. Later, the user no longer expects it. */
+    static final Duration PATIENCE = Duration.ofMinutes(15);
 
     public static final Selection<V1ConfigMap, RestoreRequest> SELECTION = Selection.of(V1ConfigMap.class)
             .withLabel(Labels.APP, APP)
@@ -57,8 +72,10 @@ public record RestoreRequest(
     private static final String CLUSTER = "cluster";
     private static final String CLUSTER_UID = "cluster-uid";
     private static final String SPEC = "spec";
+    private static final String DECLARED = "declared";
 
-    private static final RestoreSpec EMPTY = new RestoreSpec(null, null, null, null, null, null, null, null, null);
+    private static final RestoreSpec EMPTY =
+            new RestoreSpec(null, null, null, null, null, null, null, null, null, null);
 
     static RestoreRequest of(V1ConfigMap map) {
         var meta = Objects.requireNonNullElseGet(map.getMetadata(), V1ObjectMeta::new);
@@ -74,9 +91,11 @@ public record RestoreRequest(
                 text(data.get(CLUSTER)),
                 text(data.get(CLUSTER_UID)),
                 Objects.requireNonNullElse(GSON.fromJson(data.get(SPEC), RestoreSpec.class), EMPTY),
-                made == null ? Instant.EPOCH : made.toInstant(),
+                data.containsKey(DECLARED)
+                        ? Instant.parse(data.get(DECLARED))
+                        : made == null ? Instant.EPOCH : made.toInstant(),
                 meta.getDeletionTimestamp() != null,
-                annotations.get(OUTCOME));
+                annotations);
     }
 
     private static String text(@Nullable String text) {
@@ -84,11 +103,12 @@ public record RestoreRequest(
     }
 
     /** The ConfigMap to create for an EtcdRestore. */
-    public static V1ConfigMap configMap(Observed<RestoreSpec, ?> seen, String clusterUid) {
+    public static V1ConfigMap configMap(Observed<RestoreSpec, ?> seen, String clusterUid, Instant declaredAt) {
         var data = new TreeMap<String, String>();
         data.put(RESTORE, seen.meta().name());
         data.put(RESTORE_UID, seen.meta().uid());
-        data.put(CLUSTER, Objects.requireNonNull(seen.spec().cluster()));
+        data.put(CLUSTER, text(seen.spec().cluster()));
+        data.put(DECLARED, declaredAt.toString());
         data.put(CLUSTER_UID, clusterUid);
         data.put(SPEC, GSON.toJson(seen.spec()));
         return new V1ConfigMap()
@@ -99,7 +119,7 @@ public record RestoreRequest(
 
     /** The cluster to which this request belongs, for the controller's watch. */
     public Set<ResourceKey> target() {
-        return cluster.isEmpty() ? Set.of() : Set.of(new ResourceKey(namespace, cluster));
+        return clusterUid.isEmpty() ? Set.of() : Set.of(new ResourceKey(namespace, cluster));
     }
 
     /** The ConfigMap with the metadata that the steps of a plan need. */
@@ -110,6 +130,35 @@ public record RestoreRequest(
 
     /** What was restored; empty until that has happened. */
     public Optional<String> done() {
-        return Optional.ofNullable(outcome);
+        return Optional.ofNullable(annotations.get(OUTCOME));
+    }
+
+    Optional<String> undo() {
+        return Optional.ofNullable(annotations.get(UNDO));
+    }
+
+    /** Why it has ended without a change of the cluster; empty if it has not. */
+    Optional<ProgramResult.Failed> refusal() {
+        return Optional.ofNullable(annotations.get(REFUSAL))
+                .map(json -> GSON.fromJson(json, ProgramResult.Failed.class));
+    }
+
+    String decision() {
+        return spec.decision(restore);
+    }
+
+    Instant expiresAt() {
+        return declaredAt.plus(PATIENCE);
+    }
+
+    /** Records that the cluster has the data. */
+    <S> Plan<S> finished(Plan<S> plan, String source, @Nullable String undo) {
+        var ended = undo == null ? Map.of(OUTCOME, source) : Map.of(OUTCOME, source, UNDO, undo);
+        return plan.patch(named(), Map.of("metadata", Map.of("annotations", new TreeMap<>(ended))));
+    }
+
+    /** Records that it must not be tried again. */
+    <S> Plan<S> refused(Plan<S> plan, ProgramResult.Failed why) {
+        return plan.patch(named(), BootstrapRecord.annotate(REFUSAL, GSON.toJson(why)));
     }
 }

@@ -1,11 +1,13 @@
 package io.operatorlib.etcd.internal.restore;
 
+import com.google.gson.Gson;
 import io.operatorlib.Kind;
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Pattern;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.backup.BackupNames;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
@@ -42,7 +44,8 @@ public record RestoreSpec(
         @Nullable
         String snapshotOf,
 
-        @Description("Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest verified one.")
+        @Description(
+                "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest one, if the choice is evident.")
         @MaxLength(253)
         @Pattern(RestoreSource.SNAPSHOT_PATTERN)
         @Nullable
@@ -62,10 +65,15 @@ public record RestoreSpec(
         @Nullable
         String serviceAccountName,
 
-        @Description(
-                "Whether the volumes of the replaced members are kept when the restored cluster serves. Default: false.")
+        @Description("Whether the volumes of the replaced members are kept until you delete them. Default: false.")
         @Nullable
-        Boolean keepVolumes) {
+        Boolean keepVolumes,
+
+        @Description(
+                "Whether the restore can be undone: the volumes of the replaced members are kept for 24 hours, and of"
+                        + " members without volumes a snapshot is stored beside the one that is restored. Default: true.")
+        @Nullable
+        Boolean keepPresentData) {
 
     /** The kind with this spec. */
     public static final Kind<RestoreSpec, RestoreStatus> KIND =
@@ -73,7 +81,19 @@ public record RestoreSpec(
 
     /** The place of the snapshot, as a new cluster names it. */
     public RestoreSource source() {
-        return new RestoreSource(store, volume, snapshotOf, snapshot, file, serviceAccountName);
+        return new RestoreSource(store, volume, snapshotOf, snapshot, file, serviceAccountName, null);
+    }
+
+    boolean isUndoable() {
+        return !Boolean.FALSE.equals(keepPresentData);
+    }
+
+    /**
+     * Identifies the decision of a user: the same name and spec are the same decision, also in an EtcdRestore that was created
+     * again. It is stored, so fields are only added at the end of this record.
+     */
+    String decision(String name) {
+        return BackupNames.hash(name + " " + new Gson().toJson(this));
     }
 
     /** Why no restore can begin, whatever the cluster is; empty if one can. */
@@ -88,6 +108,9 @@ public record RestoreSpec(
         }
         if (member != null && (snapshotOf != null || snapshot != null || file != null)) {
             return Optional.of("spec.member is the name of a running member: remove snapshotOf, snapshot and file");
+        }
+        if (member != null && !member.matches("[a-z0-9][-a-z0-9]{0,62}")) { // it becomes part of a URL
+            return Optional.of("spec.member is not the name of a member: take one from status.members of the cluster");
         }
         if (snapshot != null && file != null) {
             return Optional.of("set either spec.snapshot or spec.file, not both");

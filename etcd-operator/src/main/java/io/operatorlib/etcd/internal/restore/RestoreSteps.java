@@ -7,6 +7,8 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -17,11 +19,13 @@ import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -31,16 +35,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Replaces the data of a cluster with that of a snapshot, as an EtcdRestore requests.
  *
  * <p><b>Flow.</b> {@link Restoration} describes the states. A new member restores the data beside the old members, and the
  * cluster is managed as before. When it serves, one write to the bootstrap record makes it the only member → the old volume
- * claims are marked, the old pods are deleted → the cluster grows to its size as always → the old claims are deleted.
+ * claims are marked, the old pods are deleted → the cluster grows to its size as always → the old claims are deleted,
+ * at once or when the time for an {@link Undo} is over.
  *
  * <p><b>Guarantees.</b> Until the new member serves, the old ones are not touched, and deleting the EtcdRestore ends the restore.
- * Old volumes are deleted only after all members of the restored cluster serve.
+ * Old volumes are deleted only after all members of the restored cluster serve. One decision of a user causes at most one restore,
+ * at that time: a request that is refused, or has not succeeded in time, is never tried again.
  */
 public final class RestoreSteps {
     /** In these states the operator changes nothing, or has not observed etcd yet. */
@@ -51,6 +58,9 @@ public final class RestoreSteps {
             Reason.OLD_MEMBERS,
             Reason.SPEC_INVALID,
             Reason.HIBERNATED);
+
+    /** How long a member that is not in trouble may take after {@link RestoreRequest#PATIENCE}: the limit of a fetch. */
+    private static final Duration LONGEST_ATTEMPT = Duration.ofHours(1);
 
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
@@ -94,13 +104,32 @@ public final class RestoreSteps {
         if (HANDS_OFF.contains(next.reason()) || !record.isArmed() || record.wiping()) {
             return next;
         }
+        if (restoration.isEmpty() && !record.hasFormed() && record.restore().isPresent()) {
+            return steps.bootstrapping();
+        }
         return restoration.isPresent() ? steps.restoring(restoration.get()) : steps.idle();
+    }
+
+    /** The only seed member of a new cluster restores the snapshot of {@code spec.restoreFrom}. */
+    private NextSteps bootstrapping() {
+        var attempt = inventory.pods().values().stream().findFirst().map(RestoreAttempt::new);
+        var plan = attempt.map(any -> any.repeated(
+                        Plan.<ClusterStatus>withoutStatus(),
+                        seen.now(),
+                        before ->
+                                before.patch(map, BootstrapRecord.annotate(BootstrapRecord.WIPING, "etcdutl failed"))))
+                .filter(any -> !any.steps().isEmpty() || any.requeueAfter().isPresent());
+        return plan.map(steps -> first(steps)
+                        .withMessage(attempt.flatMap(RestoreAttempt::failure)
+                                        .orElseThrow()
+                                        .message() + ". No member has run yet, and the restore is repeated"))
+                .orElseGet(this::idle);
     }
 
     private List<RestoreRequest> requests() {
         return seen.watched(RestoreRequest.class).stream()
                 .filter(request -> request.clusterUid().equals(seen.meta().uid()) && !request.deleting())
-                .sorted(Comparator.comparing(RestoreRequest::madeAt).thenComparing(RestoreRequest::name))
+                .sorted(Comparator.comparing(RestoreRequest::declaredAt).thenComparing(RestoreRequest::name))
                 .toList();
     }
 
@@ -110,14 +139,27 @@ public final class RestoreSteps {
         if (!leftovers.steps().isEmpty()) {
             return first(leftovers);
         }
+        var unrecorded = requests().stream()
+                .filter(any -> any.done().isPresent())
+                .map(RestoreRequest::decision)
+                .filter(decision -> !Restoration.finished(map).contains(decision))
+                .toList();
+        if (!unrecorded.isEmpty()) {
+            return first(leftovers.patch(map, Restoration.remember(map, unrecorded)));
+        }
         boolean valid = SeedRestore.problem(seen.spec().version()).isEmpty()
                 && SpecCheck.settingsProblem(seen.spec()).isEmpty();
         var request = requests().stream()
-                .filter(any -> any.done().isEmpty() && !Restoration.isFinished(map, any.restoreUid()))
+                .filter(any -> any.done().isEmpty() && any.refusal().isEmpty() && !Restoration.isFinished(map, any))
+                .filter(any -> seen.now().isBefore(any.expiresAt())
+                        && any.spec().problem().isEmpty())
                 .findFirst();
+        if (request.isEmpty()) {
+            return next.reason() == Reason.ALL_SERVING ? first(Undo.expired(leftovers, seen)) : next;
+        }
         boolean certified =
                 seen.spec().tls() == null || ClusterTls.of(seen).trust().isPresent();
-        if (!valid || !certified || request.isEmpty() || operatorImage.isEmpty()) {
+        if (!valid || !certified || operatorImage.isEmpty()) {
             return next;
         }
         return first(Plan.<ClusterStatus>withoutStatus()
@@ -142,53 +184,145 @@ public final class RestoreSteps {
                                 operatorImage.orElseThrow(),
                                 request.spec().source(),
                                 request.spec().member(),
-                                seen.spec().userSecret())
+                                seen.spec().userSecret(),
+                                Revisions.at(seen.now(), Restoration.lastRevision(map)),
+                                Long.toHexString(BootstrapRecord.read(map).clusterId()),
+                                toBeSaved(request.spec()))
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),
+                null,
+                request.decision(),
                 null);
+    }
+
+    /** The members of which a snapshot is stored before they are replaced: those that serve, and have no volumes. */
+    private List<String> toBeSaved(RestoreSpec spec) {
+        boolean persistent = BootstrapRecord.read(map).template().persistent() != null;
+        return persistent || !spec.isUndoable() || spec.member() != null ? List.of() : serving();
+    }
+
+    /** The voting members that serve, the leader first. */
+    private List<String> serving() {
+        return next.members().stream()
+                .filter(member -> member.state() == MemberState.VOTER_SERVING)
+                .sorted(Comparator.comparing(member -> !member.leader()))
+                .map(Member::name)
+                .toList();
     }
 
     /** The new member restores the data. The old members are managed as before. */
     private NextSteps restoring(Restoration restoration) {
-        if (requests().stream().noneMatch(request -> request.uid().equals(restoration.request()))) {
+        var request = requests().stream()
+                .filter(any -> any.uid().equals(restoration.request()))
+                .findFirst();
+        if (request.flatMap(RestoreRequest::refusal).isPresent()) {
+            return first(Plan.<ClusterStatus>withoutStatus()
+                    .patch(map, BootstrapRecord.removeAnnotation(Restoration.ANNOTATION)));
+        }
+        if (request.isEmpty()) {
             return first(Plan.<ClusterStatus>withoutStatus()
                     .patch(map, BootstrapRecord.removeAnnotation(Restoration.ANNOTATION))
                     .event("RestoreCancelled", "the EtcdRestore was deleted or changed: the cluster keeps its data"));
         }
-        var member = new RestoringMember(seen, restoration);
+        var pod = seen.owned(PodView.class).stream()
+                .filter(any -> any.name().equals(restoration.seed()))
+                .findFirst();
         var plan = Plan.<ClusterStatus>withoutStatus();
+        var refusal = refusal(restoration, request.get(), pod.map(RestoreAttempt::new));
+        if (refusal.isPresent()) {
+            return first(request.get()
+                    .refused(plan, refusal.get())
+                    .warningEvent(
+                            "RestoreRefused",
+                            "the EtcdRestore " + restoration.restore() + " has ended, and the cluster keeps its data: "
+                                    + refusal.get().message()));
+        }
+        var member = new RestoringMember(seen, restoration);
         if (member.needsClaim()
                 && MemberVolume.of(seen).stream().noneMatch(claim -> name(claim).equals(restoration.seed()))) {
             plan = plan.create(member.claim());
         }
-        var pod = seen.owned(PodView.class).stream()
-                .filter(any -> any.name().equals(restoration.seed()))
-                .findFirst();
         if (pod.isEmpty()) {
             return first(plan.create(member.pod()));
         }
+        var named = pod.get().named();
         if (pod.get().ended() && !pod.get().terminating()) {
-            return first(plan.delete(pod.get().named()));
+            return first(plan.delete(named));
         }
-        return pod.get().ready() && !pod.get().terminating() ? replace(restoration, pod.get()) : first(plan);
+        return pod.get().ready() && !pod.get().terminating()
+                ? replace(restoration, request.get(), pod.get())
+                : first(new RestoreAttempt(pod.get()).repeated(plan, seen.now(), before -> before.delete(named)));
+    }
+
+    /** Why a restore ends without a change of the cluster; empty if it goes on. */
+    private Optional<ProgramResult.Failed> refusal(
+            Restoration restoration, RestoreRequest request, Optional<RestoreAttempt> attempt) {
+        var refusal = attempt.flatMap(RestoreAttempt::refusal);
+        if (refusal.isPresent() || seen.now().isBefore(request.expiresAt())) {
+            return refusal;
+        }
+        var trouble = attempt.flatMap(RestoreAttempt::failure)
+                .map(ProgramResult.Failed::message)
+                .or(() -> attempt.flatMap(any -> memberFailure(restoration, any.pod()))
+                        .filter(failed ->
+                                failed.since().plus(RestoreRequest.PATIENCE).isBefore(seen.now()))
+                        .map(Outcome.Failed::message));
+        boolean works = attempt.isPresent()
+                && trouble.isEmpty()
+                && seen.now().isBefore(request.expiresAt().plus(LONGEST_ATTEMPT));
+        return works
+                ? Optional.empty()
+                : Optional.of(new ProgramResult.Failed(
+                        RestoreReconciler.EXPIRED,
+                        "the restore has not succeeded in time"
+                                + trouble.map(": "::concat).orElse("")));
+    }
+
+    private RestoredMember check(Restoration restoration, PodView pod) {
+        return new RestoredMember(
+                restoration.next(seen).clusterId(), inventory.endpoints(pod).get(0));
+    }
+
+    /** The failure of the last plan, if the member with the restored data was the cause. */
+    private Optional<Outcome.Failed> memberFailure(Restoration restoration, PodView pod) {
+        return seen.lastOutcome() instanceof Outcome.Failed failed && failed.concerns(check(restoration, pod))
+                ? Optional.of(failed)
+                : Optional.empty();
+    }
+
+    /** The way back to the present data; empty if it is not kept, or if the cluster does not serve and has no volumes. */
+    private Optional<Undo> undo(Restoration restoration, RestoreRequest request, PodView pod) {
+        if (!request.spec().isUndoable()) {
+            return Optional.empty();
+        }
+        return Stream.concat(serving().stream(), inventory.names().stream())
+                .filter(inventory::keptOnVolume)
+                .findFirst()
+                .map(member -> Undo.byVolume(member, seen.now(), keepsVolumes(restoration)))
+                .or(() -> Undo.bySnapshot(pod, seen.meta().name()));
+    }
+
+    private boolean keepsVolumes(Restoration restoration) {
+        var storage = BootstrapRecord.read(map).template().persistent();
+        return restoration.keepVolumes() || (storage != null && storage.retained());
     }
 
     /** The restored data is served: one write replaces the members of the cluster. */
-    private NextSteps replace(Restoration restoration, PodView pod) {
-        var endpoint = inventory.endpoints(pod).get(0);
+    private NextSteps replace(Restoration restoration, RestoreRequest request, PodView pod) {
         var plan = Plan.<ClusterStatus>withoutStatus()
-                .run(new RestoredMember(restoration.next(seen).clusterId(), endpoint))
+                .run(check(restoration, pod))
                 .patch(
                         map,
                         restoration.replace(
                                 seen,
                                 pod.uid(),
                                 List.copyOf(inventory.names()),
-                                pod.restored().orElse("the EtcdRestore " + restoration.restore())));
+                                pod.restored().orElse("the EtcdRestore " + restoration.restore()),
+                                undo(restoration, request, pod).orElse(null)));
         // whichever failed last comes last, so that neither prevents the other
-        boolean othersFail = seen.lastOutcome() instanceof Outcome.Failed failed
-                && !failed.step().contains(RestoredMember.NAME);
+        boolean othersFail = seen.lastOutcome() instanceof Outcome.Failed
+                && memberFailure(restoration, pod).isEmpty();
         return othersFail ? first(plan) : next.withPlan(NextSteps.joined(next.plan(), plan));
     }
 
@@ -235,19 +369,23 @@ public final class RestoreSteps {
         return Map.of("metadata", Map.of("annotations", none, "labels", labels));
     }
 
-    /** All members serve the restored data: deletes the old volumes, and then the state of the restore. */
+    /** All members serve the restored data: deletes the old volumes or sets their time, and deletes the state of the restore. */
     private NextSteps finished(Restoration restoration) {
-        var storage = BootstrapRecord.read(map).template().persistent();
-        boolean keeps = restoration.keepVolumes() || (storage != null && storage.retained());
+        var undo = Optional.ofNullable(restoration.undo());
+        var until = undo.map(Undo::keepUntil);
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var claim : seen.watched(V1PersistentVolumeClaim.class)) {
             boolean old = restoration.request().equals(labels(claim).get(Labels.RETIRED));
-            plan = old && !keeps ? plan.delete(claim) : plan;
+            if (old && !keepsVolumes(restoration)) {
+                plan = until.isPresent() && !MemberVolume.lost(claim)
+                        ? Undo.kept(plan, claim, until.get())
+                        : plan.delete(claim);
+            }
         }
         String source = Objects.requireNonNull(restoration.source());
         for (var request : requests()) {
             plan = request.uid().equals(restoration.request())
-                    ? plan.patch(request.named(), BootstrapRecord.annotate(RestoreRequest.OUTCOME, source))
+                    ? request.finished(plan, source, undo.map(Undo::advice).orElse(null))
                     : plan;
         }
         return first(plan.patch(map, restoration.finish(map))

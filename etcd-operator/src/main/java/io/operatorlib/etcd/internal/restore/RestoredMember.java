@@ -20,12 +20,9 @@ import java.util.Objects;
  * @param endpoint of the member
  */
 public record RestoredMember(long clusterId, Etcd.Endpoint endpoint) implements ExternalAction {
-    /** The beginning of the action's text, which tells its failures from others. */
-    static final String NAME = "RestoredMember";
-
     @Override
     public String toString() {
-        return NAME + "[" + Long.toHexString(clusterId) + "]";
+        return "RestoredMember[" + Long.toHexString(clusterId) + "]";
     }
 
     /** Asks the member. */

@@ -43,7 +43,8 @@ public final class RestoringMember {
     }
 
     public V1Pod pod() {
-        var pod = new MemberPod(seen, record, new SnapshotData(Optional.empty())).restored(restoration.seed());
+        var pod = new MemberPod(seen, record, new SnapshotData(Optional.empty(), seen.now()))
+                .restored(restoration.seed());
         var meta = Objects.requireNonNull(pod.getMetadata());
         meta.putAnnotationsItem(Annotations.RESTORE, restoration.restore());
         var labels = Objects.requireNonNull(meta.getLabels());

@@ -16,10 +16,12 @@ import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,34 +30,38 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> Three init containers run before etcd: {@code fetch-snapshot} stores the snapshot beside the future data
  * directory and checks it → {@code restore-snapshot} makes a data directory of it, with etcd's own tool → {@code
- * finish-restore} moves that to its place. All three can be repeated at any time: Kubernetes runs them again when a pod gets a new
+ * finish-restore} raises its revision and moves it to its place. All three can be repeated at any time: Kubernetes runs them again when a pod gets a new
  * sandbox. A data directory that exists is kept.
  *
  * @param image that of the operator, whose program fetches the snapshot
  * @param member the member of the same cluster of which a snapshot is taken, instead of the source; null if there is none
- * @param userSecret the Secret with the user with which that member is asked; null without authentication
+ * @param userSecret the Secret with the user with which members are asked; null without authentication
+ * @param revision with which the cluster goes on, see {@link Revisions}. Null if an earlier release has recorded the restore, whose
+ *     image knows neither this nor the following
+ * @param clusterId etcd's ID of the cluster whose data is replaced, hexadecimal; null for a new cluster
+ * @param present the members of which a snapshot is stored before they are replaced
  */
 public record SeedRestore(
         String image,
         RestoreSource source,
         @Nullable String member,
-        @Nullable String userSecret) {
+        @Nullable String userSecret,
+        @Nullable Long revision,
+        @Nullable String clusterId,
+        @Nullable List<String> present) {
     private static final Gson GSON = new Gson();
 
     /** etcdutl can raise the revision of a restored snapshot from this patch of etcd 3.5 on. */
     private static final EtcdRelease OLDEST = new EtcdRelease(5, 10);
 
-    /**
-     * Clients may have seen later revisions than that of the snapshot. This is more than any cluster writes between two
-     * snapshots, so revisions never go back for them.
-     */
-    private static final long REVISIONS_SKIPPED = 1_000_000_000;
+    /** Ends the name under which the data from before a restore is stored. No EtcdCluster has a dot in its name. */
+    static final String BEFORE = ".before-restore";
 
     private static final String SCRATCH_VOLUME = "tmp";
 
-    /** The restore of a stored snapshot. */
-    public SeedRestore(String image, RestoreSource source) {
-        this(image, source, null, null);
+    /** The restore of a stored snapshot into a new cluster. */
+    public SeedRestore(String image, RestoreSource source, Instant now) {
+        this(image, source, null, null, Revisions.at(now, 0), null, null);
     }
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
@@ -93,22 +99,55 @@ public record SeedRestore(
         var access = new SnapshotAccess(source.store(), source.volume());
         var fetch = own(InitialData.FETCH, fetchArguments(access, cluster, version, seed), seed);
         access.mount(fetch);
-        if (member != null && seed.tls() != null) {
-            var certificate = ClientCertificate.of(cluster.name(), seed.tls());
-            certificate.mount(fetch);
-            pod.addVolumesItem(certificate.volume(false));
-        }
-        if (member != null && userSecret != null) {
-            SnapshotAccess.addUser(fetch, userSecret);
+        var finish = own(InitialData.FINISH, finishArguments(access, cluster, seed), seed);
+        if (member != null) {
+            addClient(fetch, pod, cluster, seed);
+        } else if (present != null && !present.isEmpty()) {
+            access.mount(finish);
+            addClient(finish, pod, cluster, seed);
         }
         pod.addInitContainersItem(fetch)
                 .addInitContainersItem(restore(seed))
-                .addInitContainersItem(own(InitialData.FINISH, folders("finish", seed), seed))
+                .addInitContainersItem(finish)
                 .addVolumesItem(new V1Volume().name(SCRATCH_VOLUME).emptyDir(new V1EmptyDirVolumeSource()));
         access.volumes().forEach(pod::addVolumesItem);
         if (source.serviceAccountName() != null) {
             pod.serviceAccountName(source.serviceAccountName());
         }
+    }
+
+    /** Gives a container the credentials for the members of the cluster. */
+    private void addClient(V1Container container, V1PodSpec pod, Meta cluster, InitialData.Seed seed) {
+        if (seed.tls() != null) {
+            var certificate = ClientCertificate.of(cluster.name(), seed.tls());
+            certificate.mount(container);
+            pod.addVolumesItem(certificate.volume(false));
+        }
+        if (userSecret != null) {
+            SnapshotAccess.addUser(container, userSecret);
+        }
+    }
+
+    private List<String> finishArguments(SnapshotAccess access, Meta cluster, InitialData.Seed seed) {
+        var arguments = new ArrayList<>(folders("finish", seed));
+        if (revision != null) {
+            arguments.addAll(List.of("--revision", revision.toString()));
+        }
+        if (present != null && !present.isEmpty()) {
+            arguments.addAll(List.of(
+                    "--cluster",
+                    cluster.namespace() + "/" + cluster.name() + BEFORE,
+                    "--cluster-uid",
+                    cluster.uid(),
+                    "--endpoints",
+                    present.stream()
+                            .map(name -> Addresses.clientUrl(cluster, name, seed.tls() != null))
+                            .collect(Collectors.joining(",")),
+                    "--target",
+                    access.url()));
+            arguments.addAll(access.options());
+        }
+        return arguments;
     }
 
     private V1Container own(String name, List<String> arguments, InitialData.Seed seed) {
@@ -142,12 +181,18 @@ public record SeedRestore(
             if (source.snapshot() == null) {
                 arguments.add("--or-file"); // the path of the CoreOS operator's manifests is that of a snapshot
             }
+            if (Boolean.TRUE.equals(source.optional())) {
+                arguments.add("--or-empty");
+            }
+            if (clusterId != null) {
+                arguments.addAll(List.of("--own", cluster.uid() + "," + clusterId));
+            }
         }
         arguments.addAll(access.options());
         return arguments;
     }
 
-    private static V1Container restore(InitialData.Seed seed) {
+    private V1Container restore(InitialData.Seed seed) {
         return new V1Container()
                 .name(InitialData.RESTORE)
                 .image(seed.image())
@@ -159,7 +204,7 @@ public record SeedRestore(
                         "--initial-cluster=" + seed.name() + "=" + seed.peerUrl(),
                         "--initial-cluster-token=" + seed.token(),
                         "--initial-advertise-peer-urls=" + seed.peerUrl(),
-                        "--bump-revision=" + REVISIONS_SKIPPED,
+                        "--bump-revision=" + (revision == null ? Revisions.SKIPPED : 1),
                         "--mark-compacted"))
                 .terminationMessagePolicy("FallbackToLogsOnError")
                 .resources(seed.resources())

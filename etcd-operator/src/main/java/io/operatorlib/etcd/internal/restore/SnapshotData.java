@@ -5,6 +5,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.etcd.internal.backup.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,7 @@ import java.util.Optional;
  *
  * @param operatorImage has the program that fetches snapshots; empty if it is not known
  */
-public record SnapshotData(Optional<String> operatorImage) implements InitialData {
+public record SnapshotData(Optional<String> operatorImage, Instant now) implements InitialData {
     @Override
     public Optional<String> problem(ClusterSpec spec) {
         return Optional.ofNullable(spec.restoreFrom()).flatMap(from -> SeedRestore.problem(from, spec.version()));
@@ -28,7 +29,7 @@ public record SnapshotData(Optional<String> operatorImage) implements InitialDat
     @Override
     public Optional<String> source(ClusterSpec spec) {
         return Optional.ofNullable(spec.restoreFrom())
-                .map(from -> new SeedRestore(operatorImage.orElseThrow(), from).json());
+                .map(from -> new SeedRestore(operatorImage.orElseThrow(), from, now).json());
     }
 
     @Override

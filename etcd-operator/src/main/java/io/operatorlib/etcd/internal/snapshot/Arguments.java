@@ -12,17 +12,28 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The arguments of the command {@code snapshot}, as {@code --name value} or {@code --name=value}. */
 record Arguments(String command, Map<String, String> options, Map<String, String> environment) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
-    private static final Set<String> SWITCHES = Set.of("--s3-path-style", "--without-manifest", "--or-file");
+    private static final Set<String> SWITCHES =
+            Set.of("--s3-path-style", "--without-manifest", "--or-file", "--or-empty");
 
     private static final Set<String> STORE = Set.of("--s3-endpoint", "--s3-region", "--s3-path-style", "--timeout");
 
     private static final Map<String, Set<String>> OPTIONS = Map.of(
-            "save", Set.of("--cluster", "--endpoints", "--target", "--keep", "--resource"),
+            "save",
+                    Set.of(
+                            "--cluster",
+                            "--cluster-uid",
+                            "--endpoints",
+                            "--members",
+                            "--target",
+                            "--keep",
+                            "--owner",
+                            "--resource"),
             "fetch",
                     Set.of(
                             "--from",
@@ -31,6 +42,8 @@ record Arguments(String command, Map<String, String> options, Map<String, String
                             "--max-version",
                             "--without-manifest",
                             "--or-file",
+                            "--or-empty",
+                            "--own",
                             "--endpoints"),
             "list", Set.of("--target", "--cluster"));
 
@@ -111,8 +124,15 @@ record Arguments(String command, Map<String, String> options, Map<String, String
         return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsInt()) : DEFAULT_TIMEOUT;
     }
 
+    /** The values of an option that has commas between them; none if it is missing. */
+    List<String> list(String name) {
+        return find(name).map(values -> List.of(values.split(","))).orElse(List.of());
+    }
+
     List<URI> endpoints() {
-        return List.of(get("--endpoints").split(",")).stream()
+        // the members first: a Service may lead to another one each time
+        return Stream.concat(
+                        list("--members").stream(), Stream.of(get("--endpoints").split(",")))
                 .map(url -> address("--endpoints", url.strip()))
                 .toList();
     }

@@ -1,13 +1,18 @@
 package io.operatorlib.etcd.internal.snapshot;
 
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** The snapshots of one cluster in a store. */
@@ -18,64 +23,112 @@ final class Catalog {
     /** The names that this command gives, so that it deletes nothing else. */
     private static final Pattern NAME = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z\\" + Manifest.SNAPSHOT);
 
+    /** After these, no other object can be read either. */
+    private static final Set<Reason> OF_ALL_OBJECTS =
+            EnumSet.of(Reason.Timeout, Reason.Interrupted, Reason.WrongCredentials, Reason.StoreUnavailable);
+
     private final SnapshotStore store;
     private final String cluster;
 
     /** A snapshot with its manifest. */
     record Snapshot(String key, Manifest manifest) {}
 
+    /** A snapshot whose manifest cannot be read, for example because it is archived, damaged, or of a later release. */
+    record Unreadable(String key, SnapshotException cause) {}
+
+    /**
+     * What is in the folder of the cluster, each the newest first.
+     *
+     * @param withoutManifest the keys of files that are being written, or whose manifest was lost
+     */
+    record Listing(List<Snapshot> snapshots, List<Unreadable> unreadable, List<String> withoutManifest) {
+        /** Names the unreadable snapshots; empty if there are none. */
+        Optional<String> passedOver() {
+            return unreadable.stream()
+                    .findFirst()
+                    .map(first -> "passed over " + name(first.key())
+                            + (unreadable.size() == 1 ? "" : " and " + (unreadable.size() - 1) + " older ones")
+                            + ", whose manifest cannot be read: "
+                            + first.cause().getMessage());
+        }
+    }
+
+    /** The name by which a user chooses a snapshot. */
+    static String name(String key) {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
     Catalog(SnapshotStore store, String cluster) {
         this.store = store;
         this.cluster = cluster;
     }
 
-    /** All snapshots whose manifest this release can read, the newest first. */
-    List<Snapshot> snapshots() {
-        var items = store.list(cluster);
-        var keys = new HashSet<String>();
-        items.forEach(item -> keys.add(item.key()));
-        var found = new ArrayList<Snapshot>();
-        for (var item : items) {
-            if (item.key().endsWith(Manifest.SNAPSHOT) && keys.contains(Manifest.keyOf(item.key()))) {
-                read(item.key(), found);
+    Listing list() {
+        var keys = new TreeSet<String>();
+        store.list(cluster).forEach(item -> keys.add(item.key()));
+        var listing = new Listing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (String key : keys.descendingSet()) {
+            if (key.endsWith(Manifest.SNAPSHOT) && keys.contains(Manifest.keyOf(key))) {
+                read(key, listing);
+            } else if (key.endsWith(Manifest.SNAPSHOT)) {
+                listing.withoutManifest().add(key);
             }
         }
-        found.sort(Comparator.comparing(Snapshot::key).reversed());
-        return found;
+        return listing;
     }
 
-    private void read(String key, List<Snapshot> found) {
+    private void read(String key, Listing listing) {
         var name = Manifest.keyOf(key);
         try {
-            store.get(name).ifPresent(json -> found.add(new Snapshot(key, Manifest.parse(name, json))));
+            store.get(name).ifPresent(json -> listing.snapshots().add(new Snapshot(key, Manifest.parse(name, json))));
         } catch (SnapshotException e) {
-            if (e.reason() != SnapshotException.Reason.Damaged && e.reason() != SnapshotException.Reason.NewerVersion) {
+            if (OF_ALL_OBJECTS.contains(e.reason()) && !answers(listing)) {
                 throw e;
             }
-            System.err.println("left out and left alone: " + e.getMessage());
+            listing.unreadable().add(new Unreadable(key, e));
         }
+    }
+
+    /** Tells whether a manifest that was read before can still be read, so that a failure is that of one object. */
+    private boolean answers(Listing listing) {
+        return !listing.snapshots().isEmpty()
+                && store.get(Manifest.keyOf(listing.snapshots().get(0).key())).isPresent();
     }
 
     /**
-     * Deletes old snapshots of a cluster. It keeps the newest ones, the newest verified one, and all of other clusters that
-     * had the same name.
+     * Deletes old snapshots that have the owner and the etcd cluster of the one just saved. It keeps that one, the newest ones, and
+     * the newest verified one. A snapshot that cannot be deleted does not keep the others.
      */
-    void prune(String clusterId, int keep) {
-        boolean verified = false;
-        int kept = 0;
-        for (var snapshot : snapshots()) {
-            if (!snapshot.manifest().clusterId().equals(clusterId)) {
+    void prune(Listing listing, Snapshot saved, int keep) {
+        boolean verified = saved.manifest().verified();
+        int kept = 1;
+        SnapshotException failure = null;
+        for (var snapshot : listing.snapshots()) {
+            var manifest = snapshot.manifest();
+            if (snapshot.key().equals(saved.key())
+                    || !manifest.clusterId().equals(saved.manifest().clusterId())
+                    || !Objects.equals(manifest.owner(), saved.manifest().owner())) {
                 continue;
             }
-            boolean newestVerified = !verified && snapshot.manifest().verified();
-            if (kept < keep || newestVerified) {
+            if (kept < keep || (!verified && manifest.verified())) {
                 kept++;
-                verified |= newestVerified;
+                verified |= manifest.verified();
                 continue;
             }
-            // the manifest first: what is left after a crash does not count as a snapshot
-            store.delete(Manifest.keyOf(snapshot.key()));
-            store.delete(snapshot.key());
+            try {
+                // the manifest first: what is left after a crash does not count as a snapshot
+                store.delete(Manifest.keyOf(snapshot.key()));
+                store.delete(snapshot.key());
+            } catch (SnapshotException e) {
+                failure = new SnapshotException(
+                        e.reason(), name(snapshot.key()) + " cannot be deleted: " + e.getMessage(), e);
+                if (OF_ALL_OBJECTS.contains(e.reason())) {
+                    break;
+                }
+            }
+        }
+        if (failure != null) {
+            throw failure;
         }
     }
 

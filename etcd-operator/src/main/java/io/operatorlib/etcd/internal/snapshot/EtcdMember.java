@@ -1,11 +1,18 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
+import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.Member;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -15,6 +22,7 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A member of the cluster that answered, and what it said. */
@@ -24,6 +32,9 @@ final class EtcdMember implements AutoCloseable {
 
     /** A member answers in milliseconds. The program itself takes seconds to start if it gets little of a busy processor. */
     private static final Duration STATUS = Duration.ofSeconds(30);
+
+    /** A healthy member is behind by milliseconds. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
     private final URI endpoint;
     private final ManagedChannel channel;
@@ -89,16 +100,59 @@ final class EtcdMember implements AutoCloseable {
         }
     }
 
-    /** The hash of all keys as of a revision. */
-    HashKVResponse hash(long revision, Progress progress) {
-        var left = progress.remaining();
+    /** The member list, as this member knows it. That needs no quorum. */
+    List<Member> members() {
         try {
-            return MaintenanceGrpc.newBlockingStub(access.authenticated(channel, STATUS))
-                    .withDeadlineAfter(left.compareTo(HASH) < 0 ? left : HASH)
-                    .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+            return ClusterGrpc.newBlockingStub(access.authenticated(channel, STATUS))
+                    .withDeadlineAfter(STATUS)
+                    .memberList(MemberListRequest.getDefaultInstance())
+                    .getMembersList();
         } catch (StatusRuntimeException e) {
             throw failed(endpoint, e.getStatus(), e);
         }
+    }
+
+    /**
+     * The hash of all keys as of the revision of a snapshot.
+     *
+     * @param compacted the last compaction that the snapshot has
+     */
+    HashKVResponse hash(long revision, long compacted, Progress progress) {
+        try {
+            var asked = access.authenticated(channel, STATUS);
+            catchUp(asked);
+            if (revision == compacted) {
+                // for this revision etcd refuses, or repeats the hash from before the compaction
+                var present = hash(asked, 0, progress);
+                if (present.getHeader().getRevision() == revision) {
+                    return present;
+                }
+            }
+            return hash(asked, revision, progress);
+        } catch (StatusRuntimeException e) {
+            throw failed(endpoint, e.getStatus(), e);
+        }
+    }
+
+    /** A quorum read returns when the member has applied all that is committed. */
+    private void catchUp(Channel asked) {
+        try {
+            var unused = KVGrpc.newBlockingStub(asked)
+                    .withDeadlineAfter(CATCH_UP)
+                    .range(RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("health"))
+                            .setCountOnly(true)
+                            .build());
+        } catch (StatusRuntimeException e) {
+            // without a quorum, or with an alarm, the member may still have the revision
+        }
+    }
+
+    private static HashKVResponse hash(Channel asked, long revision, Progress progress) {
+        var left = progress.remaining();
+        return MaintenanceGrpc.newBlockingStub(asked)
+                .withDeadlineAfter(left.compareTo(HASH) < 0 ? left : HASH)
+                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 
     private static SnapshotException failed(URI endpoint, Status status, StatusRuntimeException cause) {

@@ -43,12 +43,7 @@ final class FetchCommand {
                 || arguments.find("--cluster").isEmpty();
         try (var store = (object ? from.parent() : from).open(arguments.s3(progress))) {
             var command = new FetchCommand(arguments, progress, store);
-            return object ? command.fetch(from.name(), into) : command.fetchNewest(into);
-        } catch (SnapshotException e) {
-            if (object || !arguments.has("--or-file") || e.reason() != Reason.SnapshotMissing) {
-                throw e;
-            }
-            return file(arguments, progress, from, into).orElseThrow(() -> e);
+            return object ? command.fetch(from.name(), into) : command.fetchNewest(from, into);
         }
     }
 
@@ -67,18 +62,35 @@ final class FetchCommand {
         }
     }
 
-    private JsonObject fetchNewest(Path into) {
+    private JsonObject fetchNewest(Target from, Path into) {
         String cluster = arguments.cluster();
-        var snapshots = new Catalog(store, cluster).snapshots();
-        return snapshots.stream()
-                .filter(snapshot -> snapshot.manifest().verified())
-                .findFirst()
-                .or(() -> snapshots.stream().findFirst())
-                .map(snapshot -> fetch(snapshot.key(), into))
-                .orElseThrow(() -> new SnapshotException(
-                        Reason.SnapshotMissing,
-                        "there is no snapshot of " + cluster + " in " + arguments.get("--from")
-                                + "; list the snapshots, and choose one"));
+        var listing = new Catalog(store, cluster).list();
+        var newest = SnapshotChoice.of(listing, arguments.list("--own"));
+        if (newest.isPresent()) {
+            var result = fetch(newest.get().key(), into);
+            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
+            return result;
+        }
+        var file = arguments.has("--or-file") ? file(arguments, progress, from, into) : Optional.<JsonObject>empty();
+        if (file.isPresent()) {
+            return file.get();
+        }
+        String none = "there is no snapshot of " + cluster + " in " + arguments.get("--from");
+        if (!listing.withoutManifest().isEmpty()) {
+            throw new SnapshotException(
+                    Reason.SnapshotMissing,
+                    none + " that has a manifest; to restore a file without one, name it in the field file: "
+                            + listing.withoutManifest().get(0));
+        }
+        if (!arguments.has("--or-empty")) {
+            throw new SnapshotException(
+                    Reason.SnapshotMissing,
+                    none + "; correct the path, or the name of the cluster whose snapshot it is");
+        }
+        EmptySnapshot.write(into);
+        var result = new JsonObject();
+        result.addProperty("key", "an empty database, because " + none);
+        return result;
     }
 
     private JsonObject fetch(String key, Path into) {
@@ -180,6 +192,9 @@ final class FetchCommand {
                 digest.update(buffer, 0, read);
                 index.update(buffer, 0, read);
                 file.write(buffer, 0, read);
+            }
+            if (manifest == null && digest.size() == 0) { // some stores have an empty object for a folder
+                throw new SnapshotException(Reason.SnapshotMissing, url + " is empty, or a folder; name a snapshot");
             }
             if (manifest != null && digest.size() != manifest.sizeBytes()) {
                 throw new SnapshotException(

@@ -9,6 +9,8 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import io.operatorlib.etcd.internal.snapshot.store.Target;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param verified whether the stored file was read back and has the content of the living cluster
  * @param verification how that was found out, or why it could not be
  * @param resource the EtcdCluster, as it was when the snapshot began
+ * @param owner the backup that took it, whose retention alone may delete it; null if an earlier release stored it
+ * @param clusterUid the UID of the EtcdCluster, which a restore does not change; null if it is not known
  */
 record Manifest(
         int format,
@@ -39,7 +43,9 @@ record Manifest(
         String version,
         boolean verified,
         String verification,
-        @Nullable JsonObject resource) {
+        @Nullable JsonObject resource,
+        @Nullable String owner,
+        @Nullable String clusterUid) {
     static final int FORMAT = 1;
 
     /** The ending of a manifest's name, where the snapshot has {@link #SNAPSHOT}. */
@@ -68,15 +74,22 @@ record Manifest(
             var manifest = GSON.fromJson(text, Manifest.class);
             Objects.requireNonNull(manifest.sha256);
             Objects.requireNonNull(manifest.cluster);
-            Objects.requireNonNull(manifest.takenAt);
+            Objects.requireNonNull(manifest.clusterId);
+            Objects.requireNonNull(manifest.version);
+            Objects.requireNonNull(manifest.time());
             return manifest;
         } catch (JsonParseException
                 | NullPointerException
                 | IllegalStateException
                 | UnsupportedOperationException
+                | DateTimeException
                 | NumberFormatException e) {
             throw new SnapshotException(Reason.Damaged, key + " is not the manifest of a snapshot", e);
         }
+    }
+
+    Instant time() {
+        return Instant.parse(takenAt);
     }
 
     byte[] json() {
@@ -98,6 +111,9 @@ record Manifest(
         result.addProperty("takenAt", takenAt);
         result.addProperty("verified", verified);
         result.addProperty("verification", verification);
+        if (owner != null) {
+            result.addProperty("owner", owner);
+        }
         return result;
     }
 }

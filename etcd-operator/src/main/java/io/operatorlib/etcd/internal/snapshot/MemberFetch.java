@@ -19,8 +19,7 @@ final class MemberFetch {
         var digest = new SnapshotDigest();
         var index = new PageIndex();
         var result = new JsonObject();
-        try (var etcd = EtcdSource.open(arguments.endpoints(), new EtcdAccess(arguments.environment()))) {
-            var member = etcd.member();
+        try (var member = EtcdSource.best(arguments.endpoints(), new EtcdAccess(arguments.environment()))) {
             try (var file = folder.create(name)) {
                 member.snapshot(progress, piece -> {
                     digest.update(piece, 0, piece.length);

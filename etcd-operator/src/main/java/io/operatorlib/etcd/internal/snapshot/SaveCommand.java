@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code snapshot save}.
  *
  * <p><b>Flow.</b> The snapshot streams from etcd to the store. Then it is read back and compared, with its hash and with the
- * living cluster. Then its manifest is written, and only then are older snapshots deleted.
+ * members; if a compaction or a corrupt member prevents that, it is taken again. Then its manifest is written, and only then are older snapshots deleted.
  *
  * <p><b>Guarantees.</b> If anything fails before the manifest is written, nothing of the snapshot stays in the store. If the
  * process is killed, a later call removes what it left.
@@ -32,16 +32,22 @@ final class SaveCommand {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
+    /** The owner of snapshots for which none is named. */
+    private static final String COMMAND = "snapshot save";
+
+    /** A second attempt helps after a compaction or with another member, and a third if both happen. */
+    private static final int ATTEMPTS = 3;
+
+    private final Arguments arguments;
     private final SnapshotStore store;
     private final EtcdSource etcd;
     private final Progress progress;
-    private final String key;
 
-    private SaveCommand(SnapshotStore store, EtcdSource etcd, Progress progress, String key) {
+    private SaveCommand(Arguments arguments, SnapshotStore store, EtcdSource etcd, Progress progress) {
+        this.arguments = arguments;
         this.store = store;
         this.etcd = etcd;
         this.progress = progress;
-        this.key = key;
     }
 
     static JsonObject run(Arguments arguments, Progress progress) {
@@ -49,19 +55,26 @@ final class SaveCommand {
         var keep = arguments.number("--keep");
         var resource = arguments.find("--resource").map(SaveCommand::read).orElse(null);
         var endpoints = arguments.endpoints();
-        var takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        String key = cluster + "/" + NAME.format(takenAt) + Manifest.SNAPSHOT;
         try (var store = arguments.target("--target").open(arguments.s3(progress));
                 var etcd = EtcdSource.open(endpoints, new EtcdAccess(arguments.environment()))) {
-            var manifest = new SaveCommand(store, etcd, progress, key).save(cluster, takenAt, resource);
-            var result = manifest.result(store, key);
+            var saved = new SaveCommand(arguments, store, etcd, progress).save(etcd.member(), resource, ATTEMPTS);
+            var result = saved.manifest().result(store, saved.key());
+            var catalog = new Catalog(store, cluster);
+            // the snapshot itself is good, whatever fails from here on
             try {
-                var catalog = new Catalog(store, cluster);
-                keep.ifPresent(number -> catalog.prune(manifest.clusterId(), number));
-                catalog.deleteAbandoned(takenAt);
+                if (keep.isPresent()) {
+                    var listing = catalog.list();
+                    listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
+                    catalog.prune(listing, saved, keep.getAsInt());
+                }
             } catch (SnapshotException e) {
-                // the snapshot itself is good
-                result.addProperty("warning", "what is old was not deleted: " + e.getMessage());
+                result.addProperty("retentionFailure", e.getMessage());
+                return result;
+            }
+            try {
+                catalog.deleteAbandoned(saved.manifest().time());
+            } catch (SnapshotException e) {
+                result.addProperty("warning", "what interrupted uploads left was not deleted: " + e.getMessage());
             }
             return result;
         }
@@ -77,60 +90,72 @@ final class SaveCommand {
         }
     }
 
-    private Manifest save(String cluster, Instant takenAt, @Nullable JsonObject resource) {
+    private Catalog.Snapshot save(EtcdMember member, @Nullable JsonObject resource, int attempts) {
+        var takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        String key = arguments.cluster() + "/" + NAME.format(takenAt) + Manifest.SNAPSHOT;
         var digest = new SnapshotDigest();
         var index = new PageIndex();
         String sha256;
         try (var upload = store.create(key)) {
-            etcd.member().snapshot(progress, piece -> {
+            member.snapshot(progress, piece -> {
                 digest.update(piece, 0, piece.length);
                 index.update(piece, 0, piece.length);
                 upload.write(piece, 0, piece.length);
             });
-            sha256 = digest.finish("what " + etcd.member().endpoint() + " sent");
+            sha256 = digest.finish("what " + member.endpoint() + " sent");
             upload.complete();
         } catch (ContentException e) {
-            throw notADatabase(e);
+            throw notADatabase(member, e);
         }
+        EtcdMember next;
         try {
             var keys = KeyTree.read(index, (offset, length) -> store.read(key, offset, length));
-            var verification = new Verification(store, etcd, progress).verify(key, digest.size(), sha256, keys);
-            var manifest = new Manifest(
-                    Manifest.FORMAT,
-                    cluster,
-                    etcd.member().clusterId(),
-                    takenAt.toString(),
-                    digest.size(),
-                    sha256,
-                    keys.revision(),
-                    etcd.member().status().getVersion(),
-                    verification.verified(),
-                    verification.explanation(),
-                    resource);
-            progress.check();
-            store.put(Manifest.keyOf(key), manifest.json());
-            return manifest;
+            var verification = new Verification(store, etcd, progress).verify(key, digest.size(), sha256, keys, member);
+            next = verification.again();
+            if (next == null || attempts == 1) {
+                var manifest = new Manifest(
+                        Manifest.FORMAT,
+                        arguments.cluster(),
+                        member.clusterId(),
+                        takenAt.toString(),
+                        digest.size(),
+                        sha256,
+                        keys.revision(),
+                        member.status().getVersion(),
+                        verification.verified(),
+                        verification.explanation(),
+                        resource,
+                        arguments.find("--owner").orElse(COMMAND),
+                        arguments.find("--cluster-uid").orElse(null));
+                progress.check();
+                store.put(Manifest.keyOf(key), manifest.json());
+                return new Catalog.Snapshot(key, manifest);
+            }
+            System.err.println("the snapshot is taken again: " + verification.explanation());
         } catch (ContentException e) {
-            throw discard(notADatabase(e));
+            discard(key);
+            throw notADatabase(member, e);
         } catch (RuntimeException e) {
-            throw discard(e);
+            discard(key);
+            throw e;
         }
+        discard(key);
+        return save(next, resource, attempts - 1);
     }
 
-    private SnapshotException notADatabase(ContentException e) {
+    private static SnapshotException notADatabase(EtcdMember member, ContentException e) {
         return new SnapshotException(
                 Reason.NotASnapshot,
-                "what " + etcd.member().endpoint() + " sent is not a database of etcd: it " + e.getMessage(),
+                "what " + member.endpoint() + " sent is not a database of etcd: it " + e.getMessage(),
                 e);
     }
 
     /** Deletes the file for which there will be no manifest. */
-    private RuntimeException discard(RuntimeException error) {
+    private void discard(String key) {
         try {
             store.delete(key);
         } catch (SnapshotException e) {
-            error.addSuppressed(e); // a later call deletes it
+            System.err.println("a later snapshot deletes " + store.url(key) + ": " + e.getMessage());
         }
-        return error;
     }
 }

@@ -21,7 +21,7 @@ import java.util.logging.Logger;
  * The command {@code snapshot} of the operator's program, which Jobs run.
  *
  * <pre>
- * snapshot save  --cluster NAMESPACE/NAME --endpoints URL,URL --target TARGET [--keep N] [--resource FILE] [--timeout SECONDS]
+ * snapshot save  --cluster NAMESPACE/NAME --endpoints URL,URL --target TARGET [--keep N] [--owner NAME] [--resource FILE] [--timeout SECONDS]
  * snapshot fetch --from OBJECT --into FILE [--cluster NAMESPACE/NAME] [--max-version 3.6] [--without-manifest]
  * snapshot fetch --from TARGET --cluster NAMESPACE/NAME --into FILE
  * snapshot fetch --endpoints URL,URL --into FILE
@@ -132,11 +132,12 @@ public final class SnapshotCommand {
     private static JsonObject list(Arguments arguments, Progress progress) {
         try (var store = arguments.target("--target").open(arguments.s3(progress))) {
             var snapshots = new JsonArray();
-            new Catalog(store, arguments.cluster())
-                    .snapshots()
+            var listing = new Catalog(store, arguments.cluster()).list();
+            listing.snapshots()
                     .forEach(snapshot -> snapshots.add(snapshot.manifest().result(store, snapshot.key())));
             var result = new JsonObject();
             result.add("snapshots", snapshots);
+            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
             return result;
         }
     }

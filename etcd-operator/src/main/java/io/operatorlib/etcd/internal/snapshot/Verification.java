@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.snapshot;
 
-import io.etcd.jetcd.api.HashKVResponse;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
@@ -8,86 +7,98 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Proves that a stored snapshot is good: it is read back from the store, its hash is right, and its keys have the same hash as
- * those of the living cluster at the same revision.
+ * those of a majority of the voting members at the same revision.
  */
 record Verification(SnapshotStore store, EtcdSource etcd, Progress progress) {
-    /** The part of the heap that comparing keys may take; the rest is for the connections. */
-    private static final int SHARE_OF_HEAP = 2;
-
     private static final int BUFFER = 1 << 16;
 
-    /** The outcome, with how it was found out, or why it could not be. */
-    record Result(boolean verified, String explanation) {}
+    /**
+     * The outcome, with how it was found out, or why it could not be.
+     *
+     * @param again the member of which another snapshot may be verified; null if that would not help
+     */
+    record Result(
+            boolean verified, String explanation, @Nullable EtcdMember again) {}
 
-    /** The hashes that members gave, all for the same compaction; or why there are none. */
-    private record Living(@Nullable HashKVResponse hash, int members, String problem) {}
+    /** A hash, which depends on the compaction. */
+    private record Hash(int value, long compactRevision) {}
 
     /** Reads a snapshot back. It throws if the stored file is not the one that was sent. */
-    Result verify(String key, long size, String sha256, KeyTree keys) {
-        // first, because the next compaction makes it impossible
-        var living = ask(keys.revision());
-        var hash = living.hash();
-        var content = hash == null
-                ? null
-                : new KeyHash(
-                        keys, hash.getCompactRevision(), Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
-        String problem = readBack(key, size, sha256, content);
-        if (hash == null || content == null) {
-            return unverified(living.problem());
+    Result verify(String key, long size, String sha256, KeyTree keys, EtcdMember source) {
+        var notes = new ArrayList<String>();
+        var answers = ask(keys, notes); // first, because the next compaction makes it impossible
+        var most = answers.entrySet().stream()
+                .max(Comparator.comparing(answer -> answer.getValue().size()))
+                .orElse(null);
+        List<EtcdMember> agreeing = most == null ? List.of() : most.getValue();
+        String counted = agreeing.size() + " of " + etcd.voters() + " members";
+        if (most == null || !etcd.isMajority(agreeing.size())) {
+            readBack(key, size, sha256, null);
+            notes.add(
+                    0, "a hash of revision " + keys.revision() + " is shared by " + counted + ", which is no majority");
+            return unverified(
+                    String.join("; ", notes), etcd.isMajority(etcd.answering().size()) ? source : null);
         }
-        if (!problem.isEmpty()) {
-            return unverified(problem);
-        }
-        if (!content.matches(hash.getHash())) {
-            return unverified("its keys are not those of the living cluster at revision " + keys.revision());
-        }
-        return new Result(
-                true,
-                "read back from the store; HashKV " + Integer.toUnsignedString(hash.getHash()) + " at revision "
-                        + keys.revision() + " is that of " + living.members()
-                        + (living.members() == 1 ? " living member" : " living members"));
-    }
-
-    private static Result unverified(String why) {
-        return new Result(false, "read back from the store, but not compared with the living cluster: " + why);
-    }
-
-    private Living ask(long revision) {
-        HashKVResponse first;
-        try {
-            first = etcd.member().hash(revision, progress);
-        } catch (SnapshotException e) {
-            return new Living(null, 0, String.valueOf(e.getMessage()));
-        }
-        var agreeing = new ArrayList<>(List.of(etcd.member()));
-        for (EtcdMember other : etcd.all()) {
-            if (other == etcd.member()) {
-                continue;
+        var hash = most.getKey();
+        try (var memory = new ScratchMemory()) {
+            var content = new KeyHash(keys, hash.compactRevision(), memory);
+            String problem = readBack(key, size, sha256, content);
+            if (!problem.isEmpty()) {
+                return unverified(problem, null);
             }
+            if (!content.matches(hash.value())) {
+                return unverified(
+                        "its keys are not those of " + counted + " at revision " + keys.revision(),
+                        agreeing.stream()
+                                .filter(member -> !member.isSame(source))
+                                .findFirst()
+                                .orElse(source));
+            }
+        }
+        notes.add(
+                0,
+                "read back from the store; HashKV " + Integer.toUnsignedString(hash.value()) + " at revision "
+                        + keys.revision() + " is that of " + counted);
+        answers.forEach((other, members) -> {
+            if (other.compactRevision() == hash.compactRevision() && other.value() != hash.value()) {
+                members.forEach(member -> notes.add(member.endpoint() + " has other data: replace that member"));
+            }
+        });
+        return new Result(true, String.join("; ", notes), null);
+    }
+
+    private static Result unverified(String why, @Nullable EtcdMember again) {
+        return new Result(false, "read back from the store, but not verified against the cluster: " + why, again);
+    }
+
+    /** The voting members by their answers. */
+    private Map<Hash, List<EtcdMember>> ask(KeyTree keys, List<String> problems) {
+        var answers = new LinkedHashMap<Hash, List<EtcdMember>>();
+        var answered = new HashSet<Long>(); // behind a Service, a new connection may reach another member
+        for (EtcdMember member : etcd.answering()) {
             try {
-                var hash = other.hash(revision, progress);
-                if (hash.getCompactRevision() != first.getCompactRevision()) {
-                    continue; // a compaction is on its way through the cluster
+                var answer = member.hash(keys.revision(), keys.compactRevision(), progress);
+                if (answered.add(answer.getHeader().getMemberId())) {
+                    answers.computeIfAbsent(
+                                    new Hash(answer.getHash(), answer.getCompactRevision()), any -> new ArrayList<>())
+                            .add(member);
                 }
-                if (hash.getHash() != first.getHash()) {
-                    return new Living(
-                            null,
-                            0,
-                            "the members " + etcd.member().endpoint() + " and " + other.endpoint()
-                                    + " have different data; one of them is corrupt");
-                }
-                agreeing.add(other);
             } catch (SnapshotException e) {
-                // a member that is down or behind says nothing about the snapshot
+                problems.add(String.valueOf(e.getMessage()));
             }
         }
-        return new Living(first, agreeing.size(), "");
+        return answers;
     }
 
     /** Returns why the content could not be compared; empty if it could. */
@@ -105,6 +116,9 @@ record Verification(SnapshotStore store, EtcdSource etcd, Progress progress) {
                         reading.update(buffer, 0, read);
                     } catch (ContentException e) {
                         problem = "the snapshot " + e.getMessage();
+                        reading = null;
+                    } catch (UncheckedIOException e) {
+                        problem = "the folder for temporary files needs 16 bytes for each key: " + e.getCause();
                         reading = null;
                     }
                 }

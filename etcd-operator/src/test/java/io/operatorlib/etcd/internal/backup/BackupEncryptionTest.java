@@ -2,10 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Volume;
-import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -23,9 +20,9 @@ final class BackupEncryptionTest {
     private static String access(String declared, String... members) {
         var backup = new BackupFixture("{'cluster':'db','volume':{'claimName':'b'}}")
                 .cluster("{'size':3,'tls':" + declared + "}");
+        backup.members.clear();
         for (String tls : members) {
-            backup.members.add(MemberEncryption.of(new V1Pod()
-                    .metadata(new V1ObjectMeta().putAnnotationsItem(Annotations.TEMPLATE, "{'tls':" + tls + "}"))));
+            backup.member("db-" + backup.members.size(), tls);
         }
         var pod = backup.created().getSpec().getTemplate().getSpec();
         var arguments = pod.getContainers().get(0).getArgs();

@@ -23,6 +23,9 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Step;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -46,6 +49,7 @@ final class BackupFixture {
     final List<ClusterCopy> clusters = new ArrayList<>();
     final List<MemberEncryption> members = new ArrayList<>();
     final List<V1CronJob> cronJobs = new ArrayList<>();
+    Duration age = Duration.ofSeconds(20);
     String image = IMAGE;
     Outcome lastOutcome = new Outcome.None();
     private String spec;
@@ -55,6 +59,17 @@ final class BackupFixture {
     BackupFixture(String spec) {
         this.spec = spec;
         cluster("{'size':3,'version':'3.6.16'}");
+        member("db-a", "null");
+    }
+
+    /** Adds a voting member with the TLS of its template. */
+    BackupFixture member(String name, String tls) {
+        members.add(MemberEncryption.of(new V1Pod()
+                .metadata(new V1ObjectMeta()
+                        .name(name)
+                        .putLabelsItem(Labels.ROLE, Labels.VOTER)
+                        .putAnnotationsItem(Annotations.TEMPLATE, "{'tls':" + tls + "}"))));
+        return this;
     }
 
     BackupFixture edited(String json) {
@@ -83,7 +98,7 @@ final class BackupFixture {
                 .watched(SnapshotRequest.class, List.of())
                 .watched(ClusterCopy.class, clusters)
                 .lastOutcome(lastOutcome)
-                .now(MADE.plusSeconds(60))
+                .now(MADE.plus(age))
                 .nonce(42)
                 .build();
     }

@@ -46,8 +46,14 @@ final class BackupReconcilerTest {
                         "http://db-client.ns.svc:2379",
                         "--target",
                         "s3://backups/etcd",
+                        "--owner",
+                        "ns/nightly",
+                        "--members",
+                        "http://db-a.db.ns.svc:2379",
                         "--resource",
-                        "/etc/etcd-cluster/etcdcluster.json");
+                        "/etc/etcd-cluster/etcdcluster.json",
+                        "--cluster-uid",
+                        "u");
     }
 
     @Test

@@ -61,14 +61,12 @@ class ManifestImportTest {
                 .contains("operatorSecret: client")
                 .contains("kind: EtcdBackup");
         assertThat(imported.notes())
-                .hasSize(6)
+                .hasSize(5)
                 .anySatisfy(note -> assertThat(note).contains("EtcdCluster old has no size"))
                 .anySatisfy(note -> assertThat(note).contains("etcd 3.2.13").contains("from 3.4.0 on"))
                 .anySatisfy(note ->
                         assertThat(note).contains("spec.legacy contains TLS,").contains("does not support"))
                 .anySatisfy(note -> assertThat(note).contains("pod.busyboxImage have no effect"))
-                .anySatisfy(
-                        note -> assertThat(note).contains("EtcdBackup nightly").contains("nor restores backups"))
                 .anySatisfy(note -> assertThat(note).contains("Deployment etcd-operator"));
     }
 

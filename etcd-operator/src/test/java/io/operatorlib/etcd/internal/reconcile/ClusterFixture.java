@@ -51,7 +51,7 @@ public final class ClusterFixture {
     public static final List<String> SEEDS = List.of("db-a", "db-b", "db-c");
 
     /** Renders the init containers from the bootstrap record, which has the image. */
-    public static final InitialData INITIAL_DATA = new SnapshotData(Optional.empty());
+    public static final InitialData INITIAL_DATA = new SnapshotData(Optional.empty(), Instant.EPOCH);
 
     public static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -106,9 +106,9 @@ public final class ClusterFixture {
                 "db",
                 "uid-1",
                 new Gson().fromJson(spec.replace('\'', '"'), RestoreSpec.class),
-                Instant.EPOCH,
+                seen().now(),
                 false,
-                null));
+                Map.of()));
     }
 
     /** Three members that have formed a cluster. */

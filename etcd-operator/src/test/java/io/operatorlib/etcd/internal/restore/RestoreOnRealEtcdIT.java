@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -127,7 +128,7 @@ final class RestoreOnRealEtcdIT {
 
     private V1Pod pod(ClusterFixture cluster) {
         var restore = new SeedRestore(
-                "operator", Objects.requireNonNull(cluster.seen().spec().restoreFrom()));
+                "operator", Objects.requireNonNull(cluster.seen().spec().restoreFrom()), Instant.now());
         var record = BootstrapRecord.of(
                 cluster.seen(), List.of(SEED), "token", MemberTemplate.of(cluster.seen()), Optional.of(restore.json()));
         return new MemberPod(cluster.seen(), record, ClusterFixture.INITIAL_DATA).seed(SEED);

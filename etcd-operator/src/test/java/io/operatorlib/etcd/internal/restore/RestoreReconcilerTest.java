@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -10,6 +11,9 @@ import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.coreos.ManifestImport;
+import io.operatorlib.etcd.legacy.BackupConversion;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An EtcdRestore named db, of the cluster db. */
 final class RestoreReconcilerTest {
@@ -24,6 +30,9 @@ final class RestoreReconcilerTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private RestoreSpec spec = parse(SPEC);
+    private @Nullable RestoreStatus status;
+    private Map<String, String> annotations = Map.of();
+    private Instant now = NOW;
     private final List<RestoredCluster> clusters = new ArrayList<>(List.of(cluster("uid-of-cluster")));
     private final List<RestoreRequest> requests = new ArrayList<>();
     private final List<Progress> progress = new ArrayList<>();
@@ -38,7 +47,17 @@ final class RestoreReconcilerTest {
 
     private RestoreRequest request(@Nullable String outcome) {
         return new RestoreRequest(
-                "ns", "db-restore", "uid-of-request", "db", "uid", "db", "uid-of-cluster", spec, NOW, false, outcome);
+                "ns",
+                "db-restore",
+                "uid-of-request",
+                "db",
+                "uid",
+                "db",
+                "uid-of-cluster",
+                spec,
+                NOW,
+                false,
+                outcome == null ? Map.of() : Map.of(RestoreRequest.OUTCOME, outcome));
     }
 
     private void restoring(@Nullable String source) {
@@ -46,18 +65,29 @@ final class RestoreReconcilerTest {
                 "ns",
                 "db",
                 new Restoration(
-                        "uid-of-request", "db", "uid", "db-new", "token", "{}", "{}", false, List.of("db-old"), source),
+                        "uid-of-request",
+                        "db",
+                        "uid",
+                        "db-new",
+                        "token",
+                        "{}",
+                        "{}",
+                        false,
+                        List.of("db-old"),
+                        source,
+                        null,
+                        null),
                 List.of()));
     }
 
     private Observed<RestoreSpec, RestoreStatus> seen() {
-        var meta = new Meta("ns", "db", "uid", "1", 1, Map.of(), Map.of(), List.of(), List.of(), NOW, null);
-        return Observed.of(RestoreSpec.KIND, new Resource<RestoreSpec, RestoreStatus>(meta, spec, null))
+        var meta = new Meta("ns", "db", "uid", "1", 1, Map.of(), annotations, List.of(), List.of(), NOW, null);
+        return Observed.of(RestoreSpec.KIND, new Resource<RestoreSpec, RestoreStatus>(meta, spec, status))
                 .owned(RestoreRequest.class, requests)
                 .watched(RestoredCluster.class, clusters)
                 .watched(Progress.class, progress)
                 .watched(PodView.class, List.of())
-                .now(NOW)
+                .now(now)
                 .build();
     }
 
@@ -83,7 +113,7 @@ final class RestoreReconcilerTest {
     void aRestoreWaitsForItsCluster() {
         clusters.clear();
         assertThat(ready()).startsWith("False ClusterMissing").contains("create it");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(requested()).containsEntry("cluster-uid", "");
     }
 
     @Test
@@ -112,7 +142,7 @@ final class RestoreReconcilerTest {
         restoring(null);
         assertThat(plan().steps()).isEmpty();
         spec = parse(SPEC.replace("backups", "other"));
-        assertThat(plan().steps()).singleElement().isInstanceOf(Step.Delete.class);
+        assertThat(plan().steps()).hasExactlyElementsOfTypes(Step.Delete.class, Step.Create.class);
         progress.clear();
         restoring("monday.db");
         assertThat(ready()).startsWith("False MembersJoin");
@@ -129,6 +159,52 @@ final class RestoreReconcilerTest {
         assertThat(ready()).contains("set one of spec.store, spec.volume and spec.member");
         spec = parse("{'cluster':'db','member':'db-a','file':'x'}");
         assertThat(ready()).contains("remove snapshotOf, snapshot and file");
+        assertThat(requested()).as("no cluster is asked").containsEntry("cluster-uid", "");
+    }
+
+    private Map<String, String> requested() {
+        var steps = plan().steps();
+        return ((V1ConfigMap) ((Step.Create) steps.get(steps.size() - 1)).object()).getData();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"other.example/", "other.example:80,http://db-a", "a@other.example#", "$(ETCDCTL_PASSWORD)", ""})
+    void aMemberIsNothingButAName(String member) {
+        spec = parse("{'cluster':'db','member':'" + member + "'}");
+
+        assertThat(ready()).startsWith("False SpecInvalid: spec.member");
+        assertThat(requested()).containsEntry("cluster-uid", "");
+    }
+
+    @Test
+    void aRestoreThatTheCoreOsOperatorHasFinishedIsNotCarriedOutAgain() {
+        String old = """
+                {"apiVersion": "etcd.database.coreos.com/v1beta2", "kind": "EtcdRestore", "metadata": {"name": "db"},
+                 "spec": {"etcdCluster": {"name": "db"}, "backupStorageType": "S3", "s3": {"path": "backups/etcd"}},
+                 "status": {"succeeded": true}}""";
+        var converted = JsonParser.parseString(BackupConversion.RESTORES.convert(old, "v1"));
+        status = new Gson().fromJson(converted.getAsJsonObject().get("status"), RestoreStatus.class);
+        assertThat(ready()).startsWith("True Restored");
         assertThat(plan().steps()).isEmpty();
+
+        status = null;
+        annotations = Map.of("kubectl.kubernetes.io/last-applied-configuration", old);
+        assertThat(ready()).as("it was exported and applied").startsWith("True Restored");
+        assertThat(plan().steps()).isEmpty();
+
+        assertThat(ManifestImport.of(old).manifests()).isEmpty();
+    }
+
+    @Test
+    void aRestoreCountsFromItsCreationAndFromEachEdit() {
+        now = NOW.plus(Duration.ofDays(400));
+        assertThat(requested()).containsEntry("declared", NOW.toString());
+
+        requests.add(request(null));
+        assertThat(ready()).startsWith("False Expired");
+
+        spec = parse(SPEC.replace("backups", "other"));
+        assertThat(requested()).containsEntry("declared", now.toString());
     }
 }

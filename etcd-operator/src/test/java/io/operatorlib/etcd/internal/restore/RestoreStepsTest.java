@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The restore of a running cluster of three members with volumes. The simulation plays it to the end. */
@@ -72,6 +75,45 @@ final class RestoreStepsTest {
     }
 
     @Test
+    void theVolumeOfAReplacedMemberIsDeletedWhenItsTimeIsOver() {
+        var old = Objects.requireNonNull(cluster.claims.get("db-a")).getMetadata();
+        var meta = new V1ObjectMeta()
+                .namespace("ns")
+                .name("db-old")
+                .uid("uid-old")
+                .labels(new TreeMap<>(old.getLabels()))
+                .putLabelsItem(Labels.RETIRED, "a restore");
+        cluster.claims.put("db-old", new V1PersistentVolumeClaim().metadata(meta));
+        String key = "etcd.database.coreos.com/keep-until";
+        var now = cluster.seen().now();
+
+        for (String kept : List.of(now.plusSeconds(1).toString(), "for good")) {
+            meta.putAnnotationsItem(key, kept);
+            assertThat(steps()).noneMatch(Step.Delete.class::isInstance);
+        }
+
+        meta.putAnnotationsItem(key, now.toString());
+        assertThat(steps())
+                .filteredOn(Step.Delete.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("db-old");
+    }
+
+    @Test
+    void theRevisionRisesAlsoIfTheClockHasGoneBack() {
+        long ahead = 5_000_000_000_000_000L;
+        cluster.maps.get(0).getMetadata().putAnnotationsItem("etcd.database.coreos.com/restored-revision", "" + ahead);
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        patched(steps().get(0));
+
+        var pod = (V1Pod) ((Step.Create) steps().get(1)).object();
+
+        assertThat(pod.getSpec().getInitContainers().get(2).getArgs())
+                .containsSequence("--revision", "" + (ahead + 1_000_000_000));
+    }
+
+    @Test
     void aPausedClusterIsNotRestored() {
         request("{'cluster':'db','member':'db-a'}");
         cluster.edited(SPEC.replace("'size':3", "'size':3,'paused':true"));
@@ -93,7 +135,7 @@ final class RestoreStepsTest {
         assertThat(ready.reason()).isEqualTo("QuorumLost");
         assertThat(ready.message())
                 .contains("kubectl get etcdbackups", "db-c (index 120, revision 99)")
-                .endsWith("{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {generateName: db-,"
+                .endsWith("{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {name: recover-db-c,"
                         + " namespace: ns}, spec: {cluster: db, member: db-c}}");
         assertThat(BootstrapRecord.find(cluster.seen())).isPresent();
     }

@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
@@ -8,7 +9,10 @@ import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
@@ -53,6 +57,13 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     public static EtcdServer start(Path program, Path folder, String host, String... options) throws IOException {
+        var server = launch(program, folder, host, options);
+        server.put("first", "value"); // waits until it serves
+        return server;
+    }
+
+    /** Starts the process, and neither waits nor writes. Its data is in the subfolder with the name of the host. */
+    static EtcdServer launch(Path program, Path folder, String host, String... options) throws IOException {
         var command = new ArrayList<>(List.of(
                 program.resolve("etcd").toString(),
                 "--data-dir=" + folder.resolve(host),
@@ -70,9 +81,7 @@ public final class EtcdServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(host + ".log").toFile())
                 .start();
-        var server = new EtcdServer(process, host);
-        server.put("first", "value"); // waits until it serves
-        return server;
+        return new EtcdServer(process, host);
     }
 
     public String url() {
@@ -95,6 +104,47 @@ public final class EtcdServer implements AutoCloseable {
                         .build())
                 .getHeader()
                 .getRevision();
+    }
+
+    /** Reads a key, as soon as the cluster serves. */
+    RangeResponse get(String key) {
+        return keys().range(RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .build());
+    }
+
+    long revision() {
+        return get("any").getHeader().getRevision();
+    }
+
+    /** Returns the revision. */
+    long delete(String key) {
+        return keys().deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .build())
+                .getHeader()
+                .getRevision();
+    }
+
+    /** Writes keys with consecutive numbers in one transaction, and returns the revision. */
+    long putMany(int first, int count) {
+        var change = TxnRequest.newBuilder();
+        for (int number = first; number < first + count; number++) {
+            change.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + number))));
+        }
+        return keys().txn(change.build()).getHeader().getRevision();
+    }
+
+    /** @param type 1 for NOSPACE, 2 for CORRUPT; after that one, etcd refuses reads */
+    void raiseAlarm(int type) {
+        MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .alarm(AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(type)
+                        .setAlarmValue(type)
+                        .build());
     }
 
     /** Writes and deletes some keys in one transaction, out of a number of them. */

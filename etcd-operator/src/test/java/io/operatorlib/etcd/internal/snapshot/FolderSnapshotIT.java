@@ -192,11 +192,92 @@ final class FolderSnapshotIT {
     }
 
     @Test
-    void fetchesTheNewestVerifiedSnapshotOfACluster() throws IOException {
+    void neverPassesOverANewerSnapshotThatIsNotVerified() throws IOException {
         var verified = save();
-        unverify(save());
         assertThat(fetch("file://" + folder, "--cluster=shop/db").text("key")).isEqualTo(verified.text("key"));
         assertThat(fetch("file://" + folder, "--cluster=shop/d").reason()).isEqualTo("SnapshotMissing");
+
+        var newer = save();
+        unverify(newer);
+
+        var refused = fetch("file://" + folder, "--cluster=shop/db");
+        assertThat(refused.reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(refused.text("message")).contains(name(verified), name(newer));
+        assertThat(fetch(newer.text("url")).exitCode()).as("it can be named").isZero();
+    }
+
+    private static String name(Run saved) {
+        return Catalog.name(saved.text("key"));
+    }
+
+    private static Path manifest(Run saved) {
+        return Path.of(Manifest.keyOf(saved.text("key")));
+    }
+
+    @Test
+    void listsTheCandidatesIfTheNewestSnapshotIsOfAnotherEtcd() throws IOException {
+        var first = save();
+        try (var server = EtcdServer.start(folder)) {
+            var other = save(server);
+
+            assertThat(fetch("file://" + folder, "--cluster=shop/db", "--or-empty")
+                            .text("message"))
+                    .contains(Stream.of(first, other)
+                            .map(saved -> name(saved) + " (cluster ID " + saved.text("clusterId") + ", taken "
+                                    + saved.text("takenAt") + ", revision " + saved.text("revision") + ", "
+                                    + saved.text("sizeBytes") + " bytes")
+                            .toList());
+        }
+    }
+
+    @Test
+    void retentionDeletesOnlyTheSnapshotsOfItsOwner() throws IOException {
+        var nightly = save("--owner=nightly", "--keep=14");
+        var ofEarlierRelease = save();
+        var json = JsonParser.parseString(Files.readString(manifest(ofEarlierRelease)));
+        json.getAsJsonObject().remove("owner");
+        Files.writeString(manifest(ofEarlierRelease), json.toString());
+        var hourly = Stream.generate(() -> save("--owner=hourly", "--keep=2"))
+                .limit(3)
+                .toList();
+        save("--keep=1");
+
+        assertThat(file(hourly.get(0))).doesNotExist();
+        assertThat(Stream.of(nightly, ofEarlierRelease, hourly.get(1), hourly.get(2)))
+                .allSatisfy(
+                        kept -> assertThat(fetch(kept.text("url")).exitCode()).isZero());
+    }
+
+    @Test
+    void anUnreadableSnapshotIsNamedAndPassedOverUnlessItIsTheNewest() throws IOException {
+        var damaged = save();
+        Files.writeString(manifest(damaged), "{\"format\": 1}");
+        var old = save();
+
+        var newest = save("--keep=1");
+
+        assertThat(file(old)).doesNotExist();
+        assertThat(newest.text("warning")).contains(name(damaged));
+        assertThat(fetch("file://" + folder, "--cluster=shop/db").text("warning"))
+                .contains(name(damaged));
+
+        var later = save();
+        Files.writeString(manifest(later), "{\"format\": 2}");
+        var refused = fetch("file://" + folder, "--cluster=shop/db");
+        assertThat(refused.reason()).isEqualTo("NewerVersion");
+        assertThat(refused.text("message")).contains(name(later), name(newest));
+    }
+
+    @Test
+    void aFolderWithoutSnapshotsIsReportedAsThatAndFilesWithoutManifestsPreventAnEmptyStart() throws IOException {
+        var empty = fetch("file://" + folder, "--cluster=shop/db", "--or-file");
+        assertThat(empty.reason()).isEqualTo("SnapshotMissing");
+        assertThat(empty.text("message")).contains("there is no snapshot of shop/db");
+
+        var saved = save();
+        Files.delete(manifest(saved));
+        assertThat(fetch("file://" + folder, "--cluster=shop/db", "--or-empty").text("message"))
+                .contains("in the field file: shop/db/" + name(saved));
     }
 
     private static void unverify(Run saved) throws IOException {
@@ -219,7 +300,8 @@ final class FolderSnapshotIT {
         var newest = save();
         unverify(newest);
 
-        new Catalog(new FolderStore(folder), "shop/db").prune(newest.text("clusterId"), 1);
+        var catalog = new Catalog(new FolderStore(folder), "shop/db");
+        catalog.prune(catalog.list(), catalog.list().snapshots().get(0), 1);
         assertThat(file(oldest)).doesNotExist();
         assertThat(file(unverified)).doesNotExist();
         assertThat(Stream.of(former, neighbour, verified, newest)).allSatisfy(kept -> {

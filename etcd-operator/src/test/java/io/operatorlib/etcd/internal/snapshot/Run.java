@@ -2,10 +2,13 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.etcd.EtcdOperator;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -42,5 +45,21 @@ record Run(int exitCode, JsonObject result) {
 
     String reason() {
         return result.has("reason") ? text("reason") : "success: " + result;
+    }
+
+    /** Runs the command in a process of its own, which the first words start. */
+    static Run inProcess(List<String> launcher, String... arguments) throws IOException, InterruptedException {
+        var command = new ArrayList<>(launcher);
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                EtcdOperator.class.getName(),
+                "snapshot"));
+        command.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        var process = builder.start();
+        String line = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(process.waitFor(), JsonParser.parseString(line).getAsJsonObject());
     }
 }

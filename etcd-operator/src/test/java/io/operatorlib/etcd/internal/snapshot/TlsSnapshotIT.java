@@ -119,6 +119,6 @@ final class TlsSnapshotIT {
                 "--endpoints=" + String.join(",", etcd.url().replace("http:", "https:"), etcd.url(), etcd.url()),
                 "--target=file://" + work);
         assertThat(saved.exitCode()).as(saved.result().toString()).isZero();
-        assertThat(saved.text("verification")).endsWith("1 living member");
+        assertThat(saved.text("verification")).endsWith("1 of 1 members");
     }
 }

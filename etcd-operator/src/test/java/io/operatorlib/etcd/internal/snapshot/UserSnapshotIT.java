@@ -2,7 +2,9 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.internal.backup.BackupResources;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,31 @@ final class UserSnapshotIT {
             var refused = save(environment);
             assertThat(refused.reason()).isEqualTo("EtcdCredentials");
             assertThat(refused.text("message")).contains("ETCDCTL_USER", "spec.userSecret");
+        }
+    }
+
+    @Test
+    void aProcessWithTheVariablesOfAJobGetsTextOutsideAscii(@TempDir Path folder) throws Exception {
+        String password = "Schl\u00fcssel-\u00a75";
+        var variables = new StringBuilder("ETCDCTL_USER=root ETCDCTL_PASSWORD=" + password);
+        BackupResources.program("snapshot", "image", List.of())
+                .getEnv()
+                .forEach(variable -> variables.append(" " + variable.getName() + "=" + variable.getValue()));
+        try (var server = EtcdServer.start(folder)) {
+            server.requirePassword(password);
+            // through a file, because this process may itself have no such letters
+            var script = Files.writeString(
+                    folder.resolve("job"),
+                    "exec env -i " + variables + " \"$@\" --target=file://" + folder + "/B\u00fccher");
+
+            var saved = Run.inProcess(
+                    List.of("sh", script.toString()), "save", "--cluster=shop/db", "--endpoints=" + server.url());
+
+            assertThat(saved.result().toString()).contains("\"verified\":true", "/B\u00fccher/");
+            new ProcessBuilder("sh", "-c", "rm -r B*cher")
+                    .directory(folder.toFile())
+                    .start()
+                    .waitFor();
         }
     }
 }

@@ -10,10 +10,12 @@ import io.operatorlib.testing.cluster.kubelet.ModelContainers;
 import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The store of snapshots, and the programs that use it: the operator's commands, and {@code etcdutl snapshot restore}. */
 public final class ModelSnapshots {
@@ -31,6 +33,9 @@ public final class ModelSnapshots {
     private final IdentityHashMap<DataDir, Snapshot> fetched = new IdentityHashMap<>();
     private boolean available = true;
     private boolean verifies = true;
+    private String nextRestoreFailure = "";
+    /** The files after whose restore etcdutl has left a part of the data directory. */
+    private final Set<DataDir> halfRestored = Collections.newSetFromMap(new IdentityHashMap<>());
 
     public ModelSnapshots(EtcdModel model, Scheduler scheduler) {
         this.model = model;
@@ -50,6 +55,11 @@ public final class ModelSnapshots {
     /** Makes the comparison of snapshots with their cluster succeed or fail. */
     public void verifies(boolean whether) {
         verifies = whether;
+    }
+
+    /** Makes etcdutl fail once, in the middle of its work. */
+    public void failNextRestore(String cause) {
+        nextRestoreFailure = cause;
     }
 
     /** Starts one of the programs. */
@@ -150,10 +160,13 @@ public final class ModelSnapshots {
         private int fetch() {
             var member = ofMember();
             if (member.isEmpty() && (stored.isEmpty() || command.contains("--endpoints"))) {
-                return fail("SnapshotMissing", "there is no snapshot");
+                return command.contains("--endpoints")
+                        ? fail("EtcdUnreachable", "the member does not answer")
+                        : fail("SnapshotMissing", "there is no snapshot");
             }
             folder("--scratch", "/data").clear();
             var file = folder("--scratch", "/snapshot.db");
+            halfRestored.remove(file);
             if (!folder("--data-dir", "").isEmpty()) {
                 fetched.put(file, new Snapshot("placeholder", Map.of()));
                 return 0;
@@ -169,6 +182,12 @@ public final class ModelSnapshots {
             var dir = start.folders().apply(flags.dataDir());
             if (snapshot == null || !dir.isEmpty()) {
                 return fail("Error", snapshot == null ? "no such file" : "data-dir is not empty");
+            }
+            var file = start.folders().apply(command.get(3));
+            if (halfRestored.contains(file) || !nextRestoreFailure.isEmpty()) {
+                message = halfRestored.add(file) ? nextRestoreFailure : "data-dir is not empty";
+                nextRestoreFailure = "";
+                return 1;
             }
             model.restore(flags, dir, snapshot.keys());
             return 0;

@@ -153,9 +153,10 @@ final class UserTokens {
                 public void onFailure(Throwable failure) {
                     var status = Status.fromThrowable(failure);
                     String message = String.valueOf(status.getDescription());
-                    Optional<String> ofAnother =
-                            message.contains("not supported for learner") ? tokenOfAnother() : Optional.empty();
-                    if (EtcdErrors.needsNoUser(status)) {
+                    boolean learner = message.contains("not supported for learner");
+                    Optional<String> ofAnother = learner ? tokenOfAnother() : Optional.empty();
+                    // while authentication is off, there is no token for a learner to borrow
+                    if (EtcdErrors.needsNoUser(status) || (learner && ofAnother.isEmpty())) {
                         call.apply(new Metadata());
                     } else if (ofAnother.isPresent()) {
                         borrowed = ofAnother.get();

@@ -67,16 +67,21 @@ public record Survivors(List<Etcd.Survivor> members) {
      *
      * @param withVolume a member whose data is on a volume
      */
-    public String advice(Meta cluster, Optional<String> withVolume) {
+    public String advice(Meta cluster, Optional<String> withVolume, String anyMember) {
         if (members.isEmpty()) {
             return "No member answers: after a restart, and for a login, a member needs a quorum. "
                     + withVolume
                             .map(member -> "To go on with the data on the volume of " + member
                                     + ", without the last writes if only other members had them, create: "
                                     + declaration(
-                                            cluster, "volume: {claimName: " + member + "}, file: data/member/snap/db"))
+                                            cluster,
+                                            member,
+                                            "volume: {claimName: " + member + "}, file: data/member/snap/db"))
                             .orElse("If none answers soon, restore a backup: "
-                                    + declaration(cluster, "store: {type: S3, path: BUCKET/PREFIX, secret: NAME}"));
+                                    + declaration(
+                                            cluster,
+                                            anyMember,
+                                            "store: {type: S3, path: BUCKET/PREFIX, secret: NAME}"));
         }
         // without the term: in etcd 3.4 each attempt at an election raises it, and the condition would change with it
         String known = members.stream()
@@ -87,13 +92,14 @@ public record Survivors(List<Etcd.Survivor> members) {
         return (members.size() == 1 ? "This member answers: " : "These members answer, the one that knows most first: ")
                 + known + ". kubectl get etcdbackups shows the last verified backup. To go on with the data of " + first
                 + ", without the last writes if only lost members had them,"
-                + " create: " + declaration(cluster, "member: " + first);
+                + " create: " + declaration(cluster, first, "member: " + first);
     }
 
     /** A manifest in one line of YAML. */
-    private static String declaration(Meta cluster, String source) {
-        return "{apiVersion: " + EtcdCluster.GROUP + "/v1, kind: EtcdRestore, metadata: {generateName: "
-                + cluster.name() + "-, namespace: " + cluster.namespace() + "}, spec: {cluster: " + cluster.name()
+    /** It is named after a member, so that the next recovery has another name. */
+    private static String declaration(Meta cluster, String member, String source) {
+        return "{apiVersion: " + EtcdCluster.GROUP + "/v1, kind: EtcdRestore, metadata: {name: recover-"
+                + member + ", namespace: " + cluster.namespace() + "}, spec: {cluster: " + cluster.name()
                 + ", " + source + "}}";
     }
 }

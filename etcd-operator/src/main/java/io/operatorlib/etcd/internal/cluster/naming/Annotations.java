@@ -24,5 +24,8 @@ public final class Annotations {
     /** On the pod and the volume claim of a member that restores data beside a cluster: the name of the EtcdRestore. */
     public static final String RESTORE = EtcdCluster.GROUP + "/restore";
 
+    /** On a pod that has access to the source of a restore, which a member must not keep. */
+    public static final String HAS_SOURCE = EtcdCluster.GROUP + "/has-restore-source";
+
     private Annotations() {}
 }

@@ -154,6 +154,7 @@ public final class MemberPod {
         }
         if (record.restores(name)) {
             initialData.addTo(spec, record.restore().orElseThrow(), seen.meta(), template.version(), seedOf(name));
+            meta.putAnnotationsItem(Annotations.HAS_SOURCE, "true");
         }
         if (gated) {
             spec.addSchedulingGatesItem(new V1PodSchedulingGate().name(GATE));

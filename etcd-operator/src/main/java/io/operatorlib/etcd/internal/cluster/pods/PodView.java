@@ -68,7 +68,7 @@ public record PodView(
      * @param complete whether it has succeeded
      * @param result its termination message
      */
-    record RestoreStep(String name, boolean complete, String result) {
+    public record RestoreStep(String name, boolean complete, String result) {
         private static RestoreStep of(V1ContainerStatus status) {
             var end = Stream.of(status.getState(), status.getLastState())
                     .flatMap(state -> state == null ? Stream.empty() : Stream.ofNullable(state.getTerminated()))
@@ -97,7 +97,9 @@ public record PodView(
         /** The snapshot that was fetched; empty if the termination message does not name it. */
         private Optional<String> snapshot() {
             return ProgramResult.read(result) instanceof ProgramResult.Stored stored
-                    ? Optional.of(stored.key() + (stored.revision() == null ? "" : ", revision " + stored.revision()))
+                    ? Optional.of(stored.key()
+                            + (stored.revision() == null ? "" : ", revision " + stored.revision())
+                            + (stored.warning() == null ? "" : " (" + stored.warning() + ")"))
                     : Optional.empty();
         }
     }

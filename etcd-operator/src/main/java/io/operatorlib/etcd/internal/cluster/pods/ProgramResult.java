@@ -23,7 +23,9 @@ public sealed interface ProgramResult {
             @Nullable String version,
             @Nullable Instant takenAt,
             boolean verified,
-            @Nullable String verification)
+            @Nullable String verification,
+            @Nullable String warning,
+            @Nullable String retentionFailure)
             implements ProgramResult {}
 
     /**
@@ -55,6 +57,8 @@ public sealed interface ProgramResult {
             @Nullable String takenAt,
             @Nullable Boolean verified,
             @Nullable String verification,
+            @Nullable String warning,
+            @Nullable String retentionFailure,
             @Nullable String reason,
             @Nullable String message) {}
 
@@ -94,7 +98,9 @@ public sealed interface ProgramResult {
                     line.version(),
                     time(line.takenAt()),
                     Boolean.TRUE.equals(line.verified()),
-                    line.verification()));
+                    line.verification(),
+                    line.warning(),
+                    line.retentionFailure()));
         }
         String reason = line.reason();
         if (reason == null) {

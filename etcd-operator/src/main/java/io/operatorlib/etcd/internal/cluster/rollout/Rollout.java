@@ -45,6 +45,7 @@ public final class Rollout {
      * @param awaitsRestart whether the container has not been restarted since its image was changed
      * @param ready whether the pod is ready. An observation of etcd may be older than the pod; this is not
      * @param stuck whether the pod cannot run
+     * @param temporary whether the pod has to change whatever its template is, because it has restored a snapshot
      */
     public record Unit(
             Member member,
@@ -53,7 +54,8 @@ public final class Rollout {
             boolean restarted,
             boolean awaitsRestart,
             boolean ready,
-            boolean stuck) {
+            boolean stuck,
+            boolean temporary) {
 
         public boolean serves() {
             return member.state() == MemberState.VOTER_SERVING;
@@ -112,6 +114,9 @@ public final class Rollout {
     }
 
     private MemberChange change(Unit unit) {
+        if (target.isActive() && unit.temporary() && unit.serves()) {
+            return MemberChange.POD;
+        }
         return target.isActive()
                 ? changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()))
                 : MemberChange.NONE;

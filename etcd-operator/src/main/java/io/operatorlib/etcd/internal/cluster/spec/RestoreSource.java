@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** The snapshot with whose data a new cluster starts. */
 @Rule(value = "has(self.store) != has(self.volume)", message = "set either store or volume: where the snapshot is")
 @Rule(value = "!has(self.snapshot) || !has(self.file)", message = "set either snapshot or file, not both")
+@Rule(
+        value = "!has(self.optional) || !self.optional || (!has(self.snapshot) && !has(self.file))",
+        message = "optional is for the newest snapshot: remove it, or snapshot and file")
 public record RestoreSource(
         @Description("The object store with the snapshot, as in the EtcdBackup. Set either this or volume.") @Nullable
         StoreSpec store,
@@ -24,7 +27,8 @@ public record RestoreSource(
         @Nullable
         String cluster,
 
-        @Description("Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest verified one.")
+        @Description(
+                "Name of the snapshot, for example 20301224T023000.000Z.db. Default: the newest one, if the choice is evident.")
         @MaxLength(253)
         @Pattern(SNAPSHOT_PATTERN)
         @Nullable
@@ -43,7 +47,13 @@ public record RestoreSource(
                         + " snapshot has it. Default: the one of the namespace.")
         @MaxLength(253)
         @Nullable
-        String serviceAccountName) {
+        String serviceAccountName,
+
+        @Description(
+                "Whether the cluster starts empty if there is no snapshot of it at all. It never does so if the store"
+                        + " cannot be read. Default: false.")
+        @Nullable
+        Boolean optional) {
 
     /** A name, or a namespace, a slash and a name. */
     public static final String CLUSTER_PATTERN = "^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$";

@@ -4,10 +4,12 @@ import io.operatorlib.Observed;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
@@ -104,7 +106,15 @@ final class MemberTemplates {
                         || pod.filter(known -> known.runs(template.imageName())).isPresent(),
                 pod.filter(PodView::awaitsRestart).isPresent(),
                 pod.filter(PodView::ready).isPresent(),
-                pod.flatMap(PodView::trouble).isPresent());
+                pod.flatMap(PodView::trouble).isPresent(),
+                pod.filter(known -> known.annotations().containsKey(Annotations.HAS_SOURCE))
+                                .isPresent()
+                        && (persistent || mayShareNodes(template.schedule())));
+    }
+
+    /** Without a volume, another member joins first, for which there may be no node. */
+    private static boolean mayShareNodes(Scheduling scheduling) {
+        return scheduling.affinity() == null && scheduling.antiAffinity() != Scheduling.AntiAffinity.REQUIRED;
     }
 
     private static Optional<EtcdRelease> release(Membership.Member member) {

@@ -138,7 +138,7 @@ public final class UnreachableCluster {
                                     + seen.externalState(Survivors.class)
                                             .known()
                                             .orElse(Survivors.NONE)
-                                            .advice(seen.meta(), withVolume(members)))
+                                            .advice(seen.meta(), withVolume(members), members.get(0)))
                     : NextSteps.blocked(
                             plan,
                             Reason.BOOTSTRAP_BROKEN,

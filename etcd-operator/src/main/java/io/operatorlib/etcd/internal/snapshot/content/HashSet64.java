@@ -21,10 +21,6 @@ final class HashSet64 {
         return added;
     }
 
-    int size() {
-        return size;
-    }
-
     /** Zero marks an empty slot. */
     private static long nonZero(long hash) {
         return hash == 0 ? 1 : hash;

@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot.content;
 
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -15,10 +16,12 @@ import java.util.zip.CRC32C;
  * are deleted sooner or later. Whether one is current is known only when all pages are read. So these revisions are kept
  * until then, with a hash of the key, and a hash, of each.
  *
- * <p><b>Limits.</b> This takes up to 64 bytes of memory for each key that has not changed since the compaction.
+ * <p><b>Limits.</b> This takes 16 bytes for each revision up to the compaction and 8 for each later one, which the caller
+ * provides, and about 12 MB of the heap.
  */
 public final class KeyHash {
-    private static final int BYTES_PER_KEY = 64;
+    /** So many revisions are compared with each other at a time, in a set of 8 MB. */
+    private static final int REVISIONS_PER_PASS = 500_000;
 
     /** A revision is eight bytes, an underscore, and eight bytes; a deletion has one more. */
     private static final int DELETION_SIZE = 18;
@@ -29,11 +32,11 @@ public final class KeyHash {
     // flags beside the length of a kept revision, which is below 2^27
     private static final int DELETION = 1 << 30;
     private static final int AFTER_COMPACTION = 1 << 29;
-    private static final int LENGTH = AFTER_COMPACTION - 1;
+    private static final int CURRENT = 1 << 28;
+    private static final int LENGTH = CURRENT - 1;
 
     private final KeyTree tree;
     private final long compactRevision;
-    private final long maxKeys;
 
     /** The leaves in the order of the file: page in the upper half, place in the order of revisions in the lower one. */
     private final long[] inFile;
@@ -50,21 +53,29 @@ public final class KeyHash {
     private final boolean[] isKept;
 
     /** In pairs: the hash of the key; the hash of the revision, and its length with flags. */
-    private final Longs kept = new Longs();
+    private final Longs kept;
 
-    private final HashSet64 later = new HashSet64();
+    /** The hashes of the keys in the leaves that are not kept. */
+    private final Longs later;
+
     private final CRC32C crc = new CRC32C();
+
+    /** Room for numbers, which need not be on the heap. */
+    @FunctionalInterface
+    public interface Memory {
+        LongBuffer allocate(int numbers);
+    }
 
     /**
      * Prepares the computation.
      *
      * @param compactRevision that of the living cluster's answer, which may be newer than the snapshot's
-     * @param memory how many bytes of the heap this may take
      */
-    public KeyHash(KeyTree tree, long compactRevision, long memory) {
+    public KeyHash(KeyTree tree, long compactRevision, Memory memory) {
         this.tree = tree;
         this.compactRevision = compactRevision;
-        this.maxKeys = memory / BYTES_PER_KEY;
+        this.kept = new Longs(memory);
+        this.later = new Longs(memory);
         int leaves = tree.leaves();
         first = new int[leaves];
         second = new int[leaves];
@@ -146,7 +157,6 @@ public final class KeyHash {
             }
         }
         first[place] = (int) crc.getValue();
-        checkMemory();
     }
 
     private void keep(Page leaf, int element) {
@@ -160,13 +170,6 @@ public final class KeyHash {
         int flags = (deletion ? DELETION : 0) | (revision > compactRevision ? AFTER_COMPACTION : 0);
         kept.add(keyHash(leaf, element));
         kept.add(crc.getValue() << Integer.SIZE | size | flags);
-        checkMemory();
-    }
-
-    private void checkMemory() {
-        if (kept.size() / 2 + later.size() > maxKeys) {
-            throw new ContentException("has more than " + maxKeys + " keys, too many to compare them in this memory");
-        }
     }
 
     private static long revision(Page leaf, int element) {
@@ -177,8 +180,8 @@ public final class KeyHash {
     private static long keyHash(Page leaf, int element) {
         var bytes = leaf.bytes();
         int at = leaf.keyStart(element) + leaf.keySize(element);
-        if (bytes[at++] != KEY_TAG) {
-            throw new ContentException("has a value that does not begin with its key");
+        if (leaf.valueSize(element) == 0 || bytes[at++] != KEY_TAG) {
+            return 0; // etcdutl marks the revision of a restore with an empty value, which etcd takes for the empty key
         }
         int size = 0;
         int shift = 0;
@@ -201,36 +204,64 @@ public final class KeyHash {
         if (next < inFile.length) {
             throw new ContentException("ends before its last key");
         }
-        var current = join(false);
+        boolean any = markCurrent();
         // a cluster without any key hashes all that is left to delete
-        return current.hash() == clusterHash || (!current.any() && join(true).hash() == clusterHash);
+        return join(CURRENT | AFTER_COMPACTION, false) == clusterHash || (!any && join(0, true) == clusterHash);
     }
 
-    private record Joined(int hash, boolean any) {}
+    /** Marks the kept revisions that are the last of their keys, and tells whether there are any. */
+    private boolean markCurrent() {
+        int passes = kept.size() == 0 ? 0 : 1 + (kept.size() / 2 + later.size()) / REVISIONS_PER_PASS;
+        boolean any = false;
+        for (int pass = 0; pass < passes; pass++) {
+            any |= markCurrent(pass, passes);
+        }
+        return any;
+    }
 
-    /** Joins the hashes, from the last revision to the first, so that the current revision of a key comes before older ones. */
-    private Joined join(boolean all) {
-        int hash = 0;
-        long length = 0;
+    /** Looks at a share of the keys, from the last revision to the first. */
+    private boolean markCurrent(int pass, int passes) {
+        var seen = new HashSet64();
+        for (int i = 0; i < later.size(); i++) {
+            if (pass(later.get(i), passes) == pass) {
+                seen.add(later.get(i));
+            }
+        }
         boolean any = false;
         for (int place = first.length - 1; place >= 0; place--) {
-            if (!isKept[place]) {
-                hash = Crc32c.join(first[place], hash, length);
-                length += second[place];
-                continue;
-            }
-            for (int i = second[place] - 2; i >= first[place]; i -= 2) {
-                long revision = kept.get(i + 1);
-                boolean current = later.add(kept.get(i)) && (revision & DELETION) == 0;
-                if (all || current || (revision & AFTER_COMPACTION) != 0) {
-                    hash = Crc32c.join((int) (revision >>> Integer.SIZE), hash, length);
-                    length += revision & LENGTH;
-                    any |= current;
+            for (int i = second[place] - 2; isKept[place] && i >= first[place]; i -= 2) {
+                long key = kept.get(i);
+                if (pass(key, passes) == pass && seen.add(key) && (kept.get(i + 1) & DELETION) == 0) {
+                    kept.set(i + 1, kept.get(i + 1) | CURRENT);
+                    any = true;
                 }
             }
         }
+        return any;
+    }
+
+    /** By the upper half of a hash, because the set uses the lower one. */
+    private static int pass(long key, int passes) {
+        return (int) (((key >>> Integer.SIZE) * passes) >>> Integer.SIZE);
+    }
+
+    /** Joins the hashes of the leaves, and of all kept revisions or those with one of the flags. */
+    private int join(int flags, boolean all) {
         crc.reset();
         crc.update(KeyTree.BUCKET.getBytes(StandardCharsets.UTF_8));
-        return new Joined(Crc32c.join((int) crc.getValue(), hash, length), any);
+        int hash = (int) crc.getValue();
+        for (int place = 0; place < first.length; place++) {
+            if (!isKept[place]) {
+                hash = Crc32c.join(hash, first[place], second[place]);
+                continue;
+            }
+            for (int i = first[place]; i < second[place]; i += 2) {
+                long revision = kept.get(i + 1);
+                if (all || (revision & flags) != 0) {
+                    hash = Crc32c.join(hash, (int) (revision >>> Integer.SIZE), revision & LENGTH);
+                }
+            }
+        }
+        return hash;
     }
 }

@@ -2,11 +2,15 @@ package io.operatorlib.etcd.internal.snapshot.content;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The pages with etcd's keys, in the order of their revisions, and the revision of the snapshot, which stands nowhere but in
- * the last of its keys.
+ * The pages with etcd's keys, in the order of their revisions, and the revision of the snapshot, which is that of its last
+ * key or of its last compaction.
  */
 public final class KeyTree {
     /** The bucket with all revisions of all keys. */
@@ -20,10 +24,12 @@ public final class KeyTree {
 
     private final PageIndex index;
     private final Source file;
-    private int[] leaves = new int[64];
-    private int count;
+    private int[] leaves = {};
+    private int visited;
     private boolean inline;
     private long revision = FIRST_REVISION;
+    private long compactRevision;
+    private int[] names = {};
 
     /** Reads parts of the snapshot. */
     @FunctionalInterface
@@ -52,47 +58,104 @@ public final class KeyTree {
         }
     }
 
+    /**
+     * A leaf and its place.
+     *
+     * @param offset where the bytes of the page begin in the file
+     */
+    record Leaf(Page page, long offset) {}
+
+    /** An element of a leaf. */
+    record Entry(Leaf leaf, int element) {
+        Page page() {
+            return leaf.page();
+        }
+
+        int valueStart() {
+            return page().keyStart(element) + page().keySize(element);
+        }
+    }
+
     private void find() {
-        collect(index.root(), 0);
-        var names = Arrays.copyOf(leaves, count);
-        count = 0;
-        for (int leaf : names) {
-            var page = load(leaf);
-            for (int i = 0; i < page.count(); i++) {
-                if (page.isBucket(i) && page.name(i).equals(BUCKET)) {
-                    findKeys(page, leaf, i);
-                    return;
+        names = leavesBelow(index.root());
+        var keys = bucket(BUCKET).orElseThrow(() -> new ContentException("it has no bucket for keys"));
+        int root = keys.page().bucketRoot(keys.element());
+        inline = root == 0;
+        leaves = inline ? new int[] {(int) keys.page().number()} : leavesBelow(root);
+        lastKey().ifPresent(last -> revision = number(last.page(), last.page().keyStart(last.element())));
+        compaction().ifPresent(entry -> compactRevision = number(entry.page(), entry.valueStart()));
+    }
+
+    private static long number(Page page, int position) {
+        return ByteBuffer.wrap(page.bytes()).getLong(position);
+    }
+
+    private Optional<Entry> bucket(String name) {
+        return entry(Arrays.stream(names).mapToObj(this::leafAt).toList(), name)
+                .filter(entry -> entry.page().isBucket(entry.element()));
+    }
+
+    private static Optional<Entry> entry(List<Leaf> leaves, String name) {
+        for (var leaf : leaves) {
+            for (int i = 0; i < leaf.page().count(); i++) {
+                if (leaf.page().name(i).equals(name)) {
+                    return Optional.of(new Entry(leaf, i));
                 }
             }
         }
-        throw new ContentException("it has no bucket for keys");
+        return Optional.empty();
     }
 
-    private void findKeys(Page page, int leaf, int element) {
-        int root = page.bucketRoot(element);
-        inline = root == 0;
-        collect(inline ? leaf : root, 0);
-        var last = inline ? page.inlineBucket(element) : load(leaves[count - 1]);
-        if (last.count() > 0) {
-            revision = ByteBuffer.wrap(last.bytes()).getLong(last.keyStart(last.count() - 1));
-        }
+    private Leaf leafAt(int number) {
+        return new Leaf(load(number), (long) number * index.pageSize());
+    }
+
+    /** The leaves of a small bucket; none if there is no such bucket. */
+    List<Leaf> leavesOf(String name) {
+        return bucket(name).stream()
+                .flatMap(bucket -> {
+                    int root = bucket.page().bucketRoot(bucket.element());
+                    return root == 0
+                            ? Stream.of(new Leaf(
+                                    bucket.page().inlineBucket(bucket.element()),
+                                    bucket.leaf().offset()))
+                            : Arrays.stream(leavesBelow(root)).mapToObj(this::leafAt);
+                })
+                .toList();
+    }
+
+    /** The entry of the last revision; empty if there are no keys. */
+    Optional<Entry> lastKey() {
+        var last = inline ? leavesOf(BUCKET).get(0) : leafAt(leaves[leaves.length - 1]);
+        return last.page().count() == 0
+                ? Optional.empty()
+                : Optional.of(new Entry(last, last.page().count() - 1));
+    }
+
+    /** The entry whose value is the revision of the last compaction that has begun. */
+    Optional<Entry> compaction() {
+        return entry(leavesOf("meta"), "scheduledCompactRev");
+    }
+
+    private int[] leavesBelow(int root) {
+        var found = IntStream.builder();
+        visited = 0;
+        collect(root, 0, found);
+        return found.build().toArray();
     }
 
     /** Adds the leaves below a page. */
-    private void collect(int page, int depth) {
-        if (depth > Long.SIZE || count > index.pages()) {
+    private void collect(int page, int depth, IntStream.Builder found) {
+        if (depth > Long.SIZE || visited++ > index.pages()) {
             throw new ContentException("its pages point in circles");
         }
         Objects.checkIndex(page, index.pages());
         var children = index.children(page);
         for (int child : children) {
-            collect(child, depth + 1);
+            collect(child, depth + 1, found);
         }
         if (children.length == 0) {
-            if (count == leaves.length) {
-                leaves = Arrays.copyOf(leaves, count + count / 2);
-            }
-            leaves[count++] = page;
+            found.add(page);
         }
     }
 
@@ -119,7 +182,12 @@ public final class KeyTree {
 
     /** The revision of the last change in the snapshot. */
     public long revision() {
-        return revision;
+        return Math.max(revision, compactRevision); // some releases compact a deletion that is the last change
+    }
+
+    /** The revision of the last compaction; 0 if there was none. */
+    public long compactRevision() {
+        return compactRevision;
     }
 
     int pageSize() {
@@ -127,7 +195,7 @@ public final class KeyTree {
     }
 
     int leaves() {
-        return count;
+        return leaves.length;
     }
 
     /** The number of a leaf's page, by its place in the order of revisions. */

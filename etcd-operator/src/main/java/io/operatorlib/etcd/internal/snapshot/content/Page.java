@@ -56,6 +56,11 @@ final class Page {
         return Short.toUnsignedInt(buffer().getShort(start + 10));
     }
 
+    /** Where the number of elements is in {@link #bytes}. */
+    int countStart() {
+        return start + 10;
+    }
+
     int furtherPages() {
         return int32(12);
     }

@@ -122,6 +122,9 @@ public final class FolderStore implements SnapshotStore {
 
     @Override
     public InputStream open(String key) {
+        if (Files.isDirectory(path(key))) {
+            throw new SnapshotException(Reason.SnapshotMissing, path(key) + " is a folder; name a snapshot in it");
+        }
         try {
             return Files.newInputStream(path(key));
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -49,8 +50,28 @@ record S3Access(Region region, AwsCredentialsProvider credentials, String where)
         boolean google = endpoint != null && GOOGLE.equals(endpoint.getHost());
         return new S3Access(
                 region,
-                credentials(environment, region, google ? HMAC_KEY : SOURCES),
+                credentials(environment, region, google ? HMAC_KEY : advice(environment)),
                 endpoint == null ? "Amazon S3 in " + region : endpoint.toString());
+    }
+
+    /** What to do without credentials. The pods of the operator have the name of their Secret, and its keys as files. */
+    private static String advice(Map<String, String> environment) {
+        var secret = value(environment, "STORE_SECRET");
+        var files = value(environment, "AWS_SHARED_CREDENTIALS_FILE")
+                .map(file -> Path.of(file).toFile());
+        if (secret.isEmpty() || files.isEmpty()) {
+            return "name a Secret in store.secret, or " + SOURCES;
+        }
+        var keys = Stream.ofNullable(files.get().getParentFile().list())
+                .flatMap(Stream::of)
+                .filter(key -> !key.startsWith(".."))
+                .sorted()
+                .toList();
+        return keys.isEmpty()
+                ? "the Secret " + secret.get() + " does not exist in this namespace: create it, or correct store.secret"
+                : "the Secret " + secret.get() + " has the keys " + String.join(", ", keys)
+                        + ": it needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a file credentials with the profile"
+                        + " default, or, for the type OSS, accessKeyID and accessKeySecret";
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

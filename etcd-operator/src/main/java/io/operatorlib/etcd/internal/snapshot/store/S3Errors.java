@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot.store;
 
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.net.UnknownHostException;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
@@ -77,6 +78,12 @@ final class S3Errors {
                     where + " has no room" + said + "; enlarge the store or its quota, or keep fewer snapshots",
                     error);
         }
+        if (code.equals("InvalidObjectState")) {
+            return new SnapshotException(
+                    Reason.StoreRefused,
+                    "the object is archived" + said + "; restore it in the bucket " + bucket + " first",
+                    error);
+        }
         if (status == FORBIDDEN) {
             return new SnapshotException(
                     Reason.AccessDenied,
@@ -99,6 +106,15 @@ final class S3Errors {
         Throwable cause = error;
         while (cause.getCause() != null) {
             cause = cause.getCause();
+        }
+        if (cause instanceof UnknownHostException
+                && String.valueOf(cause.getMessage()).startsWith(bucket + ".")) {
+            return new SnapshotException(
+                    Reason.StoreUnavailable,
+                    "the host " + cause.getMessage() + " is unknown: if " + where
+                            + " has no host name for each bucket, set"
+                            + " store.forcePathStyle to true (--s3-path-style); otherwise correct store.endpoint",
+                    error);
         }
         return new SnapshotException(
                 Reason.StoreUnavailable,

@@ -30,6 +30,8 @@ public final class SnapshotException extends RuntimeException {
         EtcdCredentials,
         /** There is no such snapshot. */
         SnapshotMissing,
+        /** No snapshot is named, and the newest one may not be the one that is meant. */
+        SnapshotAmbiguous,
         /** The file is not a snapshot of etcd. */
         NotASnapshot,
         /** The file was a snapshot, and is cut or changed. */

@@ -12,6 +12,7 @@ import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.operatorlib.etcd.Credentials;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +90,22 @@ final class UserTokensTest {
         askUntilALoginWaits();
 
         assertThat(disconnected.await(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    /** While authentication is off, no voting member has issued a token that the learner could borrow. */
+    @Test
+    void aLearnerIsAskedWithoutATokenIfThereIsNone() throws Exception {
+        var answered = CompletableFuture.supplyAsync(this::answers);
+        while (!answered.isDone()) {
+            var login = logins.poll(100, TimeUnit.MILLISECONDS);
+            if (login != null) {
+                login.onError(Status.UNAVAILABLE
+                        .withDescription("etcdserver: rpc not supported for learner")
+                        .asRuntimeException());
+            }
+        }
+
+        assertThat(answered.get()).isTrue();
     }
 
     private void askUntilALoginWaits() {

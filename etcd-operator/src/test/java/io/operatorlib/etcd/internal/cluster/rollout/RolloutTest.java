@@ -54,12 +54,12 @@ final class RolloutTest {
     /** A member whose image was changed in place, and that still serves with its former release. */
     private static Unit beforeItsRestart(MemberTemplate template) {
         var member = new Member("m", 1, MemberState.VOTER_SERVING, false);
-        return new Unit(member, template, EtcdRelease.parse("3.5.30"), false, true, true, false);
+        return new Unit(member, template, EtcdRelease.parse("3.5.30"), false, true, true, false, false);
     }
 
     private static Unit unit(
             MemberState state, MemberTemplate template, Optional<EtcdRelease> runs, boolean ready, boolean stuck) {
-        return new Unit(new Member("m", 1, state, false), template, runs, true, false, ready, stuck);
+        return new Unit(new Member("m", 1, state, false), template, runs, true, false, ready, stuck, false);
     }
 
     /** Each combination, with each member as the leader. */
@@ -91,7 +91,8 @@ final class RolloutTest {
                     unit.restarted(),
                     unit.awaitsRestart(),
                     unit.ready(),
-                    unit.stuck()));
+                    unit.stuck(),
+                    false));
         }
         return List.copyOf(named);
     }
@@ -253,7 +254,7 @@ final class RolloutTest {
     @Test
     void aLearnerWithAnotherReleaseThanDeclaredGetsNoVote() {
         var learner = new Member("new", 9, MemberState.LEARNER_SERVING, false);
-        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.3"), true, false, true, false);
+        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.3"), true, false, true, false, false);
         var others = named(List.of(unit(MemberState.VOTER_SERVING, OLD, OLD.release(), true, false)), 0);
         var units = new ArrayList<>(others);
         units.add(unit);

@@ -1,0 +1,83 @@
+package io.operatorlib.etcd.internal.restore;
+
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * One pod's attempt to restore a snapshot: why it fails, and whether that may pass.
+ *
+ * <p>The kubelet repeats a failed init container. etcdutl then finds its own remains, and reports those instead of the cause. So its
+ * first failure is kept in an annotation, and the attempt is repeated in a new pod.
+ */
+record RestoreAttempt(PodView pod) {
+    private static final String FIRST_FAILURE = EtcdCluster.GROUP + "/restore-failure";
+
+    /** Between two pods, each of which fetches the snapshot. */
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    /** Causes that pass without a user. Any other one is a refusal. */
+    private static final Set<String> PASSING = Set.of(
+            Reason.StoreUnavailable.name(),
+            Reason.EtcdUnreachable.name(),
+            Reason.Timeout.name(),
+            Reason.Interrupted.name(),
+            ProgramResult.NO_RESULT);
+
+    private static final String NOT_RUNNING = "PodNotRunning";
+
+    private Optional<PodView.RestoreStep> failedStep() {
+        return pod.restoreSteps().stream()
+                .filter(step -> !step.complete() && !step.result().isEmpty())
+                .findFirst();
+    }
+
+    private boolean failsIn(String container) {
+        return failedStep().filter(step -> step.name().equals(container)).isPresent();
+    }
+
+    /** Why the pod does not run; empty if nothing is wrong. */
+    Optional<ProgramResult.Failed> failure() {
+        String reason = pod.restoreFailure().orElse(NOT_RUNNING);
+        if (failsIn(InitialData.RESTORE) && pod.annotations().containsKey(FIRST_FAILURE)) {
+            return Optional.of(
+                    new ProgramResult.Failed(reason, pod.annotations().get(FIRST_FAILURE)));
+        }
+        String advice = failsIn(InitialData.FINISH) && !reason.equals(ProgramResult.NO_RESULT)
+                ? ". That was the snapshot of the present data: to restore without one, set spec.keepPresentData to false"
+                : "";
+        return pod.trouble().map(text -> new ProgramResult.Failed(reason, text + advice));
+    }
+
+    /** The failure, if only a user can end it. */
+    Optional<ProgramResult.Failed> refusal() {
+        return failure().filter(failed -> failedStep().isPresent() && !PASSING.contains(failed.reason()));
+    }
+
+    /**
+     * The steps after a failure of etcdutl; none if it has not failed.
+     *
+     * @param repeat adds the step after which there is a new pod
+     */
+    <S> Plan<S> repeated(Plan<S> plan, Instant now, UnaryOperator<Plan<S>> repeat) {
+        if (!failsIn(InitialData.RESTORE) || pod.terminating()) {
+            return plan;
+        }
+        if (!pod.annotations().containsKey(FIRST_FAILURE)) {
+            String cause = pod.trouble().orElseThrow();
+            return plan.patch(pod.named(), BootstrapRecord.annotate(FIRST_FAILURE, cause))
+                    .warningEvent("RestoreFailed", cause);
+        }
+        var due = pod.madeAt().plus(PAUSE);
+        return now.isBefore(due) ? plan.requeueAfter(Duration.between(now, due)) : repeat.apply(plan);
+    }
+}

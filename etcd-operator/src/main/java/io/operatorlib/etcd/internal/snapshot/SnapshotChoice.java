@@ -1,0 +1,119 @@
+package io.operatorlib.etcd.internal.snapshot;
+
+import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Chooses the snapshot for a restore that names none. It is the newest one, or none: where the user may mean another one, the
+ * failure lists the candidates.
+ *
+ * <p>A folder may have snapshots of several etcd clusters: from before and after a restore, of a cluster that was created again
+ * without data, or of another installation. The newest one continues another if it has the same etcd cluster or EtcdCluster, or if
+ * its cluster was restored after that snapshot was taken.
+ */
+final class SnapshotChoice {
+    /** Earlier releases restored a billion above the revision of the snapshot. */
+    private static final long RESTORED = 1_000_000_000;
+
+    /** A revision from here on is the time of a restore in microseconds, plus the writes since then. */
+    private static final long RESTORED_AT_TIME = 1_000_000_000_000_000L;
+
+    /** A termination message has room for so many. */
+    private static final int MOST_CANDIDATES = 8;
+
+    private final List<Snapshot> snapshots;
+    private final Snapshot newest;
+
+    private SnapshotChoice(List<Snapshot> snapshots) {
+        this.snapshots = snapshots;
+        this.newest = snapshots.get(0);
+    }
+
+    /**
+     * The snapshot to restore; empty if there is none at all.
+     *
+     * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
+     */
+    static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
+        var readable = listing.snapshots().stream().findFirst();
+        for (var unreadable : listing.unreadable()) {
+            if (readable.isEmpty() || unreadable.key().compareTo(readable.get().key()) > 0) {
+                throw new SnapshotException(
+                        unreadable.cause().reason(),
+                        "the newest snapshot is " + Catalog.name(unreadable.key()) + ": "
+                                + unreadable.cause().getMessage()
+                                + readable.map(older -> ". To restore an older one, name it in the field snapshot: "
+                                                + describe(older))
+                                        .orElse(""),
+                        unreadable.cause());
+            }
+        }
+        return readable.map(any -> new SnapshotChoice(listing.snapshots()).choose(own));
+    }
+
+    private Snapshot choose(List<String> own) {
+        boolean passesOverOwn = !isOf(newest, own) && snapshots.stream().anyMatch(any -> isOf(any, own));
+        if (passesOverOwn || !snapshots.stream().allMatch(this::isContinued)) {
+            throw ambiguous("the snapshots are of different etcd clusters with the same name");
+        }
+        if (!newest.manifest().verified()
+                && snapshots.stream().anyMatch(any -> any.manifest().verified())) {
+            throw ambiguous("the newest snapshot is not verified, and the verified ones lack its writes");
+        }
+        return newest;
+    }
+
+    private static boolean isOf(Snapshot snapshot, List<String> cluster) {
+        String uid = snapshot.manifest().clusterUid();
+        return cluster.contains(snapshot.manifest().clusterId()) || (uid != null && cluster.contains(uid));
+    }
+
+    private boolean isContinued(Snapshot older) {
+        var last = newest.manifest();
+        if (isOf(older, List.of(last.clusterId(), Objects.requireNonNullElse(last.clusterUid(), "")))) {
+            return true;
+        }
+        if (last.revision() < RESTORED) {
+            return false;
+        }
+        var first = snapshots.stream()
+                .map(Snapshot::manifest)
+                .filter(any -> any.clusterId().equals(last.clusterId()))
+                .reduce(last, (later, earlier) -> earlier);
+        var restoredAt = first.revision() < RESTORED_AT_TIME
+                ? first.time()
+                : Instant.EPOCH.plus(first.revision(), ChronoUnit.MICROS);
+        return older.manifest().time().isBefore(restoredAt);
+    }
+
+    /** Lists the newest snapshot and the newest verified one of each etcd cluster. */
+    private SnapshotException ambiguous(String why) {
+        var listed = new HashSet<String>();
+        var verified = new HashSet<String>();
+        var candidates = new ArrayList<String>();
+        for (var snapshot : snapshots) {
+            String id = snapshot.manifest().clusterId();
+            boolean firstVerified = snapshot.manifest().verified() && verified.add(id);
+            if ((listed.add(id) || firstVerified) && candidates.size() < MOST_CANDIDATES) {
+                candidates.add(describe(snapshot));
+            }
+        }
+        return new SnapshotException(
+                Reason.SnapshotAmbiguous, why + ". Name one in the field snapshot: " + String.join("; ", candidates));
+    }
+
+    private static String describe(Snapshot snapshot) {
+        var manifest = snapshot.manifest();
+        return Catalog.name(snapshot.key()) + " (cluster ID " + manifest.clusterId() + ", taken " + manifest.takenAt()
+                + ", revision " + manifest.revision() + ", " + manifest.sizeBytes() + " bytes, "
+                + (manifest.verified() ? "verified" : "not verified") + ")";
+    }
+}

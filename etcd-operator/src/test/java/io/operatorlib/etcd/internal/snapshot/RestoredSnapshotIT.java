@@ -1,0 +1,166 @@
+package io.operatorlib.etcd.internal.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.etcd.internal.restore.RestoreCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Programs;
+
+/** Snapshots of real etcd that was itself restored, compacted, alarmed, or is large. */
+final class RestoredSnapshotIT {
+    private static final Instant MONDAY = Instant.parse("2020-01-06T00:00:00Z");
+
+    @TempDir
+    Path folder;
+
+    private Run save(EtcdServer server) {
+        return Run.snapshot("save", "--cluster=shop/db", "--endpoints=" + server.url(), "--target=file://" + folder);
+    }
+
+    private Run verified(EtcdServer server) {
+        var saved = save(server);
+        assertThat(saved.result().toString()).contains("\"verified\":true");
+        assertThat(saved.number("revision")).isEqualTo(server.revision());
+        return saved;
+    }
+
+    /** Runs the three steps of a restore, as of a time, and starts etcd on the result. */
+    private EtcdServer restored(int minor, Instant time, String... source) throws Exception {
+        String host = EtcdServer.nextHost();
+        var scratch = folder.resolve("scratch");
+        var folders = List.of("--data-dir", folder.resolve(host).toString(), "--scratch", scratch.toString());
+        step("fetch", folders, source);
+        String peer = "http://" + host + ":2380";
+        var log = folder.resolve("etcdutl.log");
+        var etcdutl = new ProcessBuilder(
+                        Programs.etcd(minor).resolve("etcdutl").toString(),
+                        "snapshot",
+                        "restore",
+                        scratch.resolve("snapshot.db").toString(),
+                        "--data-dir=" + scratch.resolve("data"),
+                        "--initial-cluster=default=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--bump-revision=1",
+                        "--mark-compacted")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        assertThat(etcdutl.start().waitFor()).as(Files.readString(log)).isZero();
+        step("finish", folders, "--revision", String.valueOf(time.toEpochMilli() * 1000));
+        var server = EtcdServer.launch(Programs.etcd(minor), folder, host);
+        server.revision(); // waits until it serves
+        return server;
+    }
+
+    private static void step(String name, List<String> folders, String... more) {
+        var arguments = new ArrayList<>(List.of(name));
+        arguments.addAll(folders);
+        arguments.addAll(List.of(more));
+        assertThat(RestoreCommand.run(arguments, System.err)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6, 7})
+    void eachGenerationOfRestoresIsVerifiedAndHasHigherRevisions(int minor) throws Exception {
+        var random = new Random(minor);
+        Run first;
+        try (var server = EtcdServer.start(Programs.etcd(minor), folder)) {
+            first = verified(server);
+        }
+        Run last = first;
+        for (int day = 0; day < 3; day++) {
+            // the last restore goes back to the oldest snapshot
+            var source = day == 2 ? first : last;
+            try (var server = restored(minor, MONDAY.plus(Duration.ofDays(day)), "--from", source.text("url"))) {
+                assertThat(server.revision()).isGreaterThan(last.number("revision"));
+                assertThat(server.get("first").getCount()).isOne();
+                verified(server);
+                for (int i = 0; i < 50; i++) {
+                    server.change(random, 300);
+                }
+                last = verified(server);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 7})
+    void aClusterThatIsCompactedUpToItsLastChangeIsVerified(int minor) throws IOException {
+        try (var server = EtcdServer.start(Programs.etcd(minor), folder)) {
+            server.put("a", "1");
+            server.compact(server.put("a", "2"), true);
+            verified(server);
+
+            server.compact(server.delete("a"), true);
+            verified(server);
+
+            server.compact(server.delete("first"), true);
+            verified(server);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6, 7})
+    void theAlarmsOfASnapshotDoNotStopTheRestoredCluster(int minor) throws Exception {
+        Run saved;
+        try (var server = EtcdServer.start(Programs.etcd(minor), folder)) {
+            server.raiseAlarm(1);
+            server.raiseAlarm(2);
+            saved = save(server);
+        }
+        try (var server = restored(minor, MONDAY, "--from", saved.text("url"))) {
+            server.put("after", "the restore");
+            server.raiseAlarm(1); // the emptied bucket can be written
+            verified(server);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 7})
+    void aClusterStartsEmptyOnlyWhileThereIsNoSnapshot(int minor) throws Exception {
+        String[] source = {"--from", "file://" + folder, "--cluster", "shop/db", "--or-file", "--or-empty"};
+        try (var server = restored(minor, MONDAY, source)) {
+            assertThat(server.revision()).isLessThan(10);
+            server.put("order", "42");
+            verified(server);
+        }
+        for (int again = 0; again < 2; again++) {
+            try (var server = restored(minor, Instant.now(), source)) {
+                assertThat(server.get("order").getCount()).isOne();
+                verified(server);
+            }
+        }
+    }
+
+    /** A Job has 384 MiB, of which half is the heap. This process gets a third of that heap. */
+    @Test
+    void threeMillionKeysAreVerifiedInLessThanTheMemoryOfAJob() throws Exception {
+        try (var server = EtcdServer.start(Programs.etcd(), folder, EtcdServer.nextHost(), "--max-txn-ops=10000")) {
+            long revision = 0;
+            for (int first = 0; first < 3_000_000; first += 5_000) {
+                revision = server.putMany(first, 5_000);
+            }
+            server.compact(revision - 20, false);
+            server.putMany(0, 5_000);
+
+            var saved = Run.inProcess(
+                    List.of("env", "JDK_JAVA_OPTIONS=-Xmx64m -XX:+UseSerialGC"),
+                    "save",
+                    "--cluster=shop/db",
+                    "--endpoints=" + server.url(),
+                    "--target=file://" + folder);
+
+            assertThat(saved.result().toString()).contains("\"verified\":true");
+        }
+    }
+}

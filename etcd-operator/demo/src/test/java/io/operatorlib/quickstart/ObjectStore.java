@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A process of a real S3 server on a loopback address of its own. Buckets and objects are folders and files. */
-final class ObjectStore implements AutoCloseable {
+public final class ObjectStore implements AutoCloseable {
     private static final int PORT = 7070;
     private static final String KEY = "tester";
     private static final String SECRET = "tester-secret";
@@ -32,7 +32,7 @@ final class ObjectStore implements AutoCloseable {
     }
 
     /** @param host the address of this machine on which it listens */
-    static ObjectStore start(Path program, Path folder, String host, String bucket)
+    public static ObjectStore start(Path program, Path folder, String host, String bucket)
             throws IOException, InterruptedException {
         var data = Files.createDirectories(folder.resolve("data"));
         Files.createDirectory(data.resolve(bucket));
@@ -66,7 +66,7 @@ final class ObjectStore implements AutoCloseable {
     }
 
     /** A Secret with the two files of the AWS command line. */
-    String secret(String name) {
+    public String secret(String name) {
         return """
                 apiVersion: v1
                 kind: Secret
@@ -77,8 +77,13 @@ final class ObjectStore implements AutoCloseable {
                 """.formatted(name, KEY, SECRET, host, PORT);
     }
 
+    /** The content of an object. */
+    public byte[] read(String name) throws IOException {
+        return Files.readAllBytes(bucket.resolve(name));
+    }
+
     /** The names of all objects in the bucket. */
-    List<String> objects() throws IOException {
+    public List<String> objects() throws IOException {
         try (Stream<Path> files = Files.walk(bucket)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> bucket.relativize(file).toString())

@@ -1,0 +1,126 @@
+package io.operatorlib.quickstart.histories;
+
+import io.operatorlib.KubeApis;
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.LocalPrograms;
+import io.operatorlib.quickstart.ObjectStore;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.cluster.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Checkout;
+import testsupport.Programs;
+
+/**
+ * Seeded histories of backups and restores on real etcd 3.5 to 3.7 and a real S3 server. A failure is shrunk, and printed with the
+ * command that replays it.
+ *
+ * <p>Properties: {@code operatorlib.histories} (how many), {@code .first} (the first seed), {@code .steps}, {@code .shrink} (how
+ * many shorter histories are tried), and {@code .replay}.
+ */
+final class HistoriesE2E {
+    private static final String PROPERTY = "operatorlib.histories";
+    private static final AtomicInteger NAMESPACES = new AtomicInteger();
+    private static final Map<Integer, String> VERSIONS = new TreeMap<>();
+
+    @TempDir
+    static Path folder;
+
+    private static LocalCluster cluster;
+    private static KubeApi api;
+    private static ObjectStore store;
+
+    @BeforeAll
+    static void start() throws Exception {
+        var programs = new LocalPrograms(
+                Programs.etcd(5), Checkout.file("etcd-operator"), List.of(Programs.etcd(6), Programs.etcd(7)));
+        programs.etcds()
+                .keySet()
+                .forEach(version -> VERSIONS.put(Integer.valueOf(version.split("[.]", -1)[1]), version));
+        // so that two builds on one machine use different addresses
+        String host = "127." + (190 + ProcessHandle.current().pid() % 60) + ".3.2";
+        store = ObjectStore.start(Programs.s3Server(), folder.resolve("s3"), host, "backups");
+        cluster = programs.cluster(Files.createDirectory(folder.resolve("cluster")));
+        api = KubeApis.fromKubeconfig(cluster.kubeconfig());
+        var admin = new EtcdAdmin(api);
+        admin.apply(BuildOutput.manifest(1));
+        Await.until("the operator is ready", admin::operatorReady);
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(cluster).ifPresent(LocalCluster::close);
+        Optional.ofNullable(store).ifPresent(ObjectStore::close);
+    }
+
+    static Stream<History> histories() {
+        String replay = System.getProperty(PROPERTY + ".replay");
+        if (replay != null) {
+            return Stream.of(replay.split("/")).map(History::parse);
+        }
+        long first = Long.getLong(PROPERTY + ".first", 1);
+        return LongStream.range(first, first + Integer.getInteger(PROPERTY, 2))
+                .mapToObj(seed -> History.of(seed, Integer.getInteger(PROPERTY + ".steps", 10)));
+    }
+
+    /** @param upTo the history up to the step that has failed */
+    private record Failure(History upTo, Throwable cause) {
+        String kind() {
+            return cause instanceof Player.Broken broken
+                    ? broken.promise
+                    : cause.getClass().getName();
+        }
+    }
+
+    private static Optional<Failure> play(History history) {
+        var site = new Site(api, "history-" + NAMESPACES.incrementAndGet(), store);
+        var player = new Player(history, site, store, VERSIONS);
+        try {
+            player.play();
+            System.out.println("history passed: " + history);
+            return Optional.empty();
+        } catch (AssertionError | RuntimeException | IOException e) {
+            System.out.println("history failed at step " + player.played() + ": " + history + ": " + e);
+            return Optional.of(new Failure(history.with(history.steps().subList(0, player.played())), e));
+        } finally {
+            site.admin.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("histories")
+    void noHistoryLosesDataOrLowersTheRevision(History history) {
+        play(history).ifPresent(failure -> {
+            // a wait that has run out would take minutes each time
+            int runs = failure.cause() instanceof Player.Broken ? Integer.getInteger(PROPERTY + ".shrink", 12) : 0;
+            var shortest = failure.upTo()
+                    .shrunk(
+                            shorter -> play(shorter)
+                                    .filter(again -> again.kind().equals(failure.kind()))
+                                    .isPresent(),
+                            runs);
+            throw new AssertionError(
+                    failure.cause().getMessage()
+                            + "\n  replay: mvn -Dfast -Pe2e -DskipTests -pl :etcd-quickstart -am verify"
+                            + " -Dit.test=HistoriesE2E -Dfailsafe.failIfNoSpecifiedTests=false -D" + PROPERTY
+                            + ".replay="
+                            + shortest,
+                    failure.cause());
+        });
+    }
+}

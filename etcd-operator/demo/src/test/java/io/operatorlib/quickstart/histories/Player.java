@@ -1,0 +1,379 @@
+package io.operatorlib.quickstart.histories;
+
+import com.google.common.hash.Hashing;
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.PutOption;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.ObjectStore;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Plays a history on real etcd and a real store, and compares them with {@link Expected} after each step. */
+final class Player {
+    private static final String STORE = "store: {type: S3, path: backups/etcd, secret: s3}";
+    private static final List<String> SCHEDULES = List.of("hourly", "nightly");
+    private static final Set<String> UNDER_WAY = Set.of("", "Pending", "Restoring", "MembersJoin");
+    private static final int KEYS = 30;
+    private static final int SECONDS = 60;
+
+    /** A promise that does not hold. */
+    static final class Broken extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        final String promise;
+
+        Broken(String promise, Object seen) {
+            super(promise + ": " + seen);
+            this.promise = promise;
+        }
+    }
+
+    /** An EtcdRestore that has been carried out, with the keys that it has replaced. */
+    private record Restore(String name, String spec, String undo, Map<String, String> replaced) {}
+
+    /** What a member serves. */
+    private record Served(long clusterId, long revision, Map<String, String> keys) {}
+
+    private final History history;
+    private final Site site;
+    private final ObjectStore store;
+    private final Map<Integer, String> versions;
+    private final Expected expected = new Expected();
+    private final Map<Expected.Life, Long> clusterIds = new HashMap<>();
+    private final Set<String> backups = new TreeSet<>(SCHEDULES);
+    private int minor;
+    private int played;
+    private long highest;
+    private long last;
+    private long compacted;
+    private @Nullable Restore restore;
+
+    /** @param versions the releases of etcd by their minor versions */
+    Player(History history, Site site, ObjectStore store, Map<Integer, String> versions) {
+        this.history = history;
+        this.site = site;
+        this.store = store;
+        this.versions = versions;
+        this.minor = history.minor();
+    }
+
+    /** The number of steps that have begun. */
+    int played() {
+        return played;
+    }
+
+    void play() throws IOException {
+        SCHEDULES.forEach(this::schedule);
+        create("db", ", restoreFrom: {optional: true, " + STORE + "}");
+        check();
+        for (var step : history.steps()) {
+            played++;
+            play(step);
+            check();
+        }
+    }
+
+    private void play(History.Step step) {
+        String name = "step-" + played;
+        int choice = step.choice();
+        switch (step.action()) {
+            case WRITE -> write(choice);
+            case DELETE -> delete(choice);
+            case COMPACT -> compact(choice);
+            case HOURLY -> scheduled("hourly", name);
+            case NIGHTLY -> scheduled("nightly", name);
+            case SINGLE -> single(name, "", expected.life(), expected.keys);
+            case FOREIGN -> foreign(name);
+            case RESTORE_NEWEST -> restoreNewest(name);
+            case RESTORE_NAMED ->
+                expected.chosen(choice)
+                        .ifPresent(chosen -> restore(name, STORE + ", snapshot: " + chosen.name(), chosen.keys()));
+            case UNDO -> undo(name);
+            case RECOVER -> recover(name);
+            case COPY -> expected.chosen(choice).ifPresent(this::copy);
+            case UPGRADE -> upgrade();
+            case RECREATE_RESTORE -> recreateRestore();
+            case RECREATE_BACKUPS -> recreateBackups();
+            case RECREATE_CLUSTER -> recreateCluster(choice);
+            case RECREATE_EMPTY -> recreateEmpty();
+        }
+    }
+
+    private void create(String name, String more) {
+        site.apply(
+                "EtcdCluster",
+                name,
+                "size: " + history.size() + ", version: " + versions.get(minor)
+                        // for busy machines
+                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000}"
+                        + (history.volumes() ? ", storage: {persistent: {size: 1Gi}}" : "")
+                        + (history.secured()
+                                ? ", tls: {clients: Required}, userSecret: root, authentication: {enabled: true}"
+                                : "")
+                        + more);
+        site.awaitAtRest(name, history.size(), history.secured());
+    }
+
+    private <T> T ask(Site.Session<T> session) {
+        return site.ask("db", 0, history.secured(), session);
+    }
+
+    /** Every third key has a lease. */
+    private void write(int choice) {
+        ask(etcd -> {
+            long lease = etcd.getLeaseClient()
+                    .grant(86_400)
+                    .get(SECONDS, TimeUnit.SECONDS)
+                    .getID();
+            for (int i = 0; i <= choice % 10; i++) {
+                String key = "key-" + (choice + 7 * i) % KEYS;
+                var option = PutOption.builder().withLeaseId(i % 3 == 2 ? lease : 0);
+                etcd.getKVClient()
+                        .put(Site.bytes(key), Site.bytes("of step " + played), option.build())
+                        .get(SECONDS, TimeUnit.SECONDS);
+                expected.keys.put(key, "of step " + played);
+            }
+            return lease;
+        });
+    }
+
+    private void delete(int choice) {
+        String prefix = "key-" + choice % 3;
+        ask(etcd -> etcd.getKVClient()
+                .delete(
+                        Site.bytes(prefix),
+                        DeleteOption.builder().isPrefix(true).build())
+                .get(SECONDS, TimeUnit.SECONDS));
+        expected.keys.keySet().removeIf(key -> key.startsWith(prefix));
+    }
+
+    private void compact(int choice) {
+        long revision = last - choice % 3;
+        if (revision > compacted) {
+            ask(etcd -> etcd.getKVClient().compact(revision).get(SECONDS, TimeUnit.SECONDS));
+            compacted = revision;
+        }
+    }
+
+    private void schedule(String name) {
+        site.apply(
+                "EtcdBackup",
+                name,
+                "cluster: db, " + STORE + ", schedule: {cron: '0 0 29 2 *', keep: " + Expected.KEEP + "}");
+    }
+
+    private String lastSnapshot(String backup) {
+        String key = Json.text(site.get("EtcdBackup", backup), "status", "snapshot", "key");
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    private String awaitSnapshot(String backup, String before) {
+        Await.until(
+                "a snapshot of " + backup,
+                () -> !lastSnapshot(backup).equals(before),
+                () -> site.ready("EtcdBackup", backup));
+        return lastSnapshot(backup);
+    }
+
+    private void scheduled(String backup, String job) {
+        String before = lastSnapshot(backup);
+        site.fire(backup, job);
+        expected.stored(awaitSnapshot(backup, before), backup, expected.life(), expected.keys, Expected.KEEP);
+    }
+
+    private void single(String name, String more, Expected.Life of, Map<String, String> keys) {
+        site.apply("EtcdBackup", name, "cluster: db, " + STORE + more);
+        backups.add(name);
+        expected.stored(awaitSnapshot(name, ""), name, of, keys, null);
+    }
+
+    /** It has the root user of the cluster, so that its snapshots can be restored. */
+    private void foreign(String name) {
+        site.apply(
+                "EtcdCluster",
+                "other",
+                "size: 1, version: " + versions.get(history.minor())
+                        + (history.secured() ? ", userSecret: root, authentication: {enabled: true}" : ""));
+        site.awaitAtRest("other", 1, history.secured());
+        single(name, ", endpoints: ['http://other-client:2379'], userSecret: root", Expected.FOREIGN, Map.of());
+    }
+
+    /** Declares a restore, and returns the reason with which it ends. */
+    private String declare(String name, String spec) {
+        site.apply("EtcdRestore", name, "cluster: db, " + spec);
+        Await.until(
+                "the restore " + name + " ends",
+                () -> !UNDER_WAY.contains(Json.text(site.ready("EtcdRestore", name), "reason")),
+                () -> site.ready("EtcdRestore", name) + " " + site.ready("EtcdCluster", "db"));
+        return Json.text(site.ready("EtcdRestore", name), "reason");
+    }
+
+    private void restore(String name, String spec, Map<String, String> keys) {
+        require(declare(name, spec).equals("Restored"), "a restore succeeds", site.ready("EtcdRestore", name));
+        String undo = Json.text(site.get("EtcdRestore", name), "status", "undo");
+        restore = new Restore(name, spec, undo, Map.copyOf(expected.keys));
+        expected.restored(keys, false);
+        site.awaitAtRest("db", history.size(), history.secured());
+    }
+
+    private void restoreNewest(String name) {
+        var newest = expected.newest(true);
+        if (newest.isPresent()) {
+            restore(name, STORE, newest.get().keys());
+            return;
+        }
+        String reason = expected.snapshots.isEmpty() ? "SnapshotMissing" : "SnapshotAmbiguous";
+        require(declare(name, STORE).equals(reason), "no snapshot is guessed", site.ready("EtcdRestore", name));
+    }
+
+    /** Follows the advice in the status of the last restore. */
+    private void undo(String name) {
+        if (restore == null || (restore.spec().startsWith("member") && !history.volumes())) {
+            return;
+        }
+        String advice = restore.undo();
+        require(advice.contains("another name and "), "a restore can be undone", advice);
+        restore(
+                name,
+                advice.replaceFirst(".*another name and ", "").replace("the same store or volume", STORE),
+                restore.replaced());
+    }
+
+    /** A login needs a quorum, so a secured cluster keeps its members. */
+    private void recover(String name) {
+        var members = site.admin.members("db");
+        if (members.size() > 1 && !history.secured()) {
+            var lost = members.subList(1, members.size());
+            var processes = lost.stream()
+                    .map(member -> EtcdAdmin.process(member.name()))
+                    .toList();
+            processes.forEach(ProcessHandle::destroyForcibly);
+            lost.forEach(member -> site.admin.loseData(member.name()));
+        }
+        restore(name, "member: " + members.get(0).name(), expected.keys);
+    }
+
+    private void copy(Expected.Snapshot snapshot) {
+        create("copy", ", restoreFrom: {cluster: db, snapshot: " + snapshot.name() + ", " + STORE + "}");
+        var keys = served("copy", 0).keys();
+        require(keys.equals(snapshot.keys()), "a copy has the keys of its snapshot", keys);
+        site.delete("EtcdCluster", "copy");
+    }
+
+    private void upgrade() {
+        if (versions.containsKey(minor + 1)) {
+            site.admin.edit("db", "{\"version\":\"" + versions.get(++minor) + "\"}");
+            site.awaitAtRest("db", history.size(), history.secured());
+        }
+    }
+
+    private void recreateRestore() {
+        if (restore != null) {
+            site.delete("EtcdRestore", restore.name());
+            declare(restore.name(), restore.spec());
+            site.awaitAtRest("db", history.size(), history.secured());
+        }
+    }
+
+    private void recreateBackups() {
+        backups.forEach(name -> site.delete("EtcdBackup", name));
+        backups.retainAll(SCHEDULES);
+        SCHEDULES.forEach(this::schedule);
+    }
+
+    /** With the manifest of the first day, unless the user has to name a snapshot. */
+    private void recreateCluster(int choice) {
+        var newest = expected.newest(false);
+        var snapshot = newest.or(() -> expected.chosen(choice));
+        boolean named = newest.isEmpty() && snapshot.isPresent();
+        recreate(", restoreFrom: {" + (named ? "snapshot: " + snapshot.get().name() : "optional: true") + ", " + STORE
+                + "}");
+        snapshot.ifPresentOrElse(chosen -> expected.restored(chosen.keys(), true), expected::recreatedEmpty);
+    }
+
+    private void recreateEmpty() {
+        recreate("");
+        expected.recreatedEmpty();
+    }
+
+    private void recreate(String more) {
+        site.delete("EtcdCluster", "db");
+        restore = null;
+        create("db", more);
+    }
+
+    /** The keys of the operator's own are left out. */
+    private Served served(String cluster, int member) {
+        var answer = site.ask(
+                cluster,
+                member,
+                history.secured(),
+                etcd -> etcd.getKVClient()
+                        .get(
+                                Site.bytes("key-"),
+                                GetOption.builder().isPrefix(true).build())
+                        .get(SECONDS, TimeUnit.SECONDS));
+        var keys = new TreeMap<String, String>();
+        answer.getKvs()
+                .forEach(entry ->
+                        keys.put(entry.getKey().toString(), entry.getValue().toString()));
+        return new Served(answer.getHeader().getClusterId(), answer.getHeader().getRevision(), keys);
+    }
+
+    private void check() throws IOException {
+        for (int member = 0; member < history.size(); member++) {
+            var served = served("db", member);
+            var life = expected.life();
+            boolean isNew = clusterIds.putIfAbsent(life, served.clusterId()) == null;
+            require(clusterIds.get(life) == served.clusterId(), "only a declared restore replaces the cluster", served);
+            require(served.keys().equals(expected.keys), "the cluster has its keys", served + ", not " + expected.keys);
+            // only a cluster that the user has created without data begins again
+            long least = !isNew ? last : startedEmpty(life) ? 0 : highest + 1;
+            require(served.revision() >= least, "the revision never goes back", served.revision() + " < " + least);
+            last = served.revision();
+            highest = Math.max(highest, last);
+            compacted = isNew ? last : compacted;
+        }
+        checkStore();
+    }
+
+    private boolean startedEmpty(Expected.Life life) {
+        return life.continues() == 0 && restore == null;
+    }
+
+    private void checkStore() throws IOException {
+        String folder = "etcd/" + site.namespace + "/db/";
+        var stored = store.objects().stream()
+                .filter(key -> key.startsWith(folder) && key.endsWith(".db"))
+                .map(key -> key.substring(folder.length()))
+                .toList();
+        var names = expected.snapshots.stream().map(Expected.Snapshot::name).toList();
+        require(stored.equals(names), "the store has the snapshots that are kept", stored + ", not " + names);
+        for (String backup : backups) {
+            var snapshot = Json.object(site.get("EtcdBackup", backup), "status", "snapshot");
+            if (!snapshot.isEmpty()) {
+                require(Json.flag(snapshot, "verified"), "each snapshot is verified", snapshot);
+                String hash = Hashing.sha256()
+                        .hashBytes(store.read(Json.text(snapshot, "key")))
+                        .toString();
+                require(hash.equals(Json.text(snapshot, "sha256")), "a status names a whole snapshot", snapshot);
+            }
+        }
+    }
+
+    private static void require(boolean holds, String promise, Object seen) {
+        if (!holds) {
+            throw new Broken(promise, seen);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.operatorlib.quickstart.histories;
+
+import com.google.gson.JsonObject;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.ObjectStore;
+import io.operatorlib.spi.KubeApi;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Locale;
+
+/** One namespace of the local cluster, as the user of a history sees it: resources by their manifests, and etcd by a client. */
+final class Site {
+    private static final String GROUP = "etcd.database.coreos.com";
+    private static final String PASSWORD = "Schl\u00fcssel$(HOME)";
+
+    final EtcdAdmin admin;
+    final String namespace;
+    private final KubeClient client;
+
+    /** What is done with a client of etcd. */
+    interface Session<T> {
+        T with(Client etcd) throws Exception;
+    }
+
+    Site(KubeApi api, String namespace, ObjectStore store) {
+        this.admin = new EtcdAdmin(api, namespace);
+        this.client = new KubeClient(api);
+        this.namespace = namespace;
+        admin.open();
+        admin.apply(store.secret("s3"));
+        admin.apply("{apiVersion: v1, kind: Secret, metadata: {name: root}, stringData: {username: root, password: '"
+                + PASSWORD + "'}}");
+    }
+
+    private static KindRef kind(String name) {
+        return new KindRef(GROUP, "v1", name, name.toLowerCase(Locale.ROOT) + "s", true);
+    }
+
+    private ResourceKey key(String name) {
+        return new ResourceKey(namespace, name);
+    }
+
+    void apply(String kind, String name, String spec) {
+        admin.apply("{apiVersion: " + GROUP + "/v1, kind: " + kind + ", metadata: {name: " + name + "}, spec: {" + spec
+                + "}}");
+    }
+
+    JsonObject get(String kind, String name) {
+        return client.get(kind(kind), key(name));
+    }
+
+    /** Deletes a resource after its objects. */
+    void delete(String kind, String name) {
+        client.delete(kind(kind), key(name), DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.FOREGROUND));
+        Await.until(name + " is gone", () -> client.find(kind(kind), key(name)).isEmpty());
+    }
+
+    /** The condition {@code Ready} for the present spec; an empty object until there is one. */
+    JsonObject ready(String kind, String name) {
+        var resource = get(kind, name);
+        return Json.objects(resource, "status", "conditions").stream()
+                .filter(condition -> Json.text(condition, "type").equals("Ready")
+                        && Json.number(0, resource, "status", "observedGeneration")
+                                == Json.number(-1, resource, "metadata", "generation"))
+                .findFirst()
+                .orElseGet(JsonObject::new);
+    }
+
+    /** Waits until a cluster has its size, and nothing is under way. */
+    void awaitAtRest(String name, int size, boolean secured) {
+        Await.until(
+                name + " is at rest",
+                () -> Json.text(ready("EtcdCluster", name), "status").equals("True")
+                        && Json.at(get("EtcdCluster", name), "status", "rollout") == null
+                        && (!secured || get("EtcdCluster", name).toString().contains("UsersRequired"))
+                        && admin.healthy(name, size)
+                        && admin.pods(name).stream()
+                                .allMatch(pod -> Json.at(pod, "metadata", "deletionTimestamp") == null),
+                () -> get("EtcdCluster", name).get("status"));
+    }
+
+    /** Does what the CronJob of a backup does at its time. */
+    void fire(String backup, String job) {
+        var cronJobs = BuiltInKinds.of(V1CronJob.class);
+        Await.until(
+                "there is a CronJob",
+                () -> client.find(cronJobs, key(backup + "-backup")).isPresent());
+        var manifest = Json.object(client.get(cronJobs, key(backup + "-backup")), "spec", "jobTemplate");
+        Json.object(manifest, "metadata").addProperty("name", job);
+        client.create(BuiltInKinds.of(V1Job.class), namespace, manifest, "test");
+    }
+
+    /** Asks the member of a cluster with this number. */
+    <T> T ask(String cluster, int member, boolean secured, Session<T> session) {
+        var builder = Client.builder()
+                .target("dns:///"
+                        + URI.create(admin.endpoints(cluster).get(member)).getAuthority());
+        try {
+            if (secured) {
+                var secret = client.get(BuiltInKinds.of(V1Secret.class), key(cluster + "-client"));
+                builder.sslContext(tls -> tls.trustManager(file(secret, "ca.crt"))
+                                .keyManager(file(secret, "tls.crt"), file(secret, "tls.key")))
+                        .authority(cluster + "-client." + namespace + ".svc")
+                        .user(bytes("root"))
+                        .password(bytes(PASSWORD));
+            }
+            try (var etcd = builder.build()) {
+                return session.with(etcd);
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException("the etcd " + cluster + " does not answer", e);
+        }
+    }
+
+    private static InputStream file(JsonObject secret, String name) {
+        return new ByteArrayInputStream(Base64.getDecoder().decode(Json.text(secret, "data", name)));
+    }
+
+    static ByteSequence bytes(String text) {
+        return ByteSequence.from(text, StandardCharsets.UTF_8);
+    }
+}

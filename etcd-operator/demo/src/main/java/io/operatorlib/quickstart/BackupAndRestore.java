@@ -98,7 +98,11 @@ record BackupAndRestore(EtcdAdmin admin, String cluster, String version) {
 
     /** Tells whether the members serve and can be reached from here: port forwarding begins with the first question. */
     boolean isRestored(int size) {
-        return admin.healthy(RESTORED, size) && admin.endpoints(RESTORED).size() == size;
+        // the member that has restored the snapshot is replaced last
+        boolean settled = admin.cluster(RESTORED)
+                .filter(found -> Json.at(found, "status", "rollout") == null)
+                .isPresent();
+        return settled && admin.healthy(RESTORED, size) && admin.endpoints(RESTORED).size() == size;
     }
 
     /** The number of keys of the new cluster, which has exactly those that the old one had at the snapshot's revision. */

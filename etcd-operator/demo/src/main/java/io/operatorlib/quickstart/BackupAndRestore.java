@@ -102,7 +102,9 @@ record BackupAndRestore(EtcdAdmin admin, String cluster, String version) {
         boolean settled = admin.cluster(RESTORED)
                 .filter(found -> Json.at(found, "status", "rollout") == null)
                 .isPresent();
-        return settled && admin.healthy(RESTORED, size) && admin.endpoints(RESTORED).size() == size;
+        return settled
+                && admin.healthy(RESTORED, size)
+                && admin.endpoints(RESTORED).size() == size;
     }
 
     /** The number of keys of the new cluster, which has exactly those that the old one had at the snapshot's revision. */

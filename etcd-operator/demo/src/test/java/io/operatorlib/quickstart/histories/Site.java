@@ -1,5 +1,6 @@
 package io.operatorlib.quickstart.histories;
 
+import io.operatorlib.DeletionPropagation;
 import com.google.gson.JsonObject;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -66,7 +67,7 @@ final class Site {
 
     /** Deletes a resource after its objects. */
     void delete(String kind, String name) {
-        client.delete(kind(kind), key(name), DeleteOptions.DEFAULT.propagation(DeleteOptions.Propagation.FOREGROUND));
+        client.delete(kind(kind), key(name), DeleteOptions.DEFAULT.propagation(DeletionPropagation.FOREGROUND));
         Await.until(name + " is gone", () -> client.find(kind(kind), key(name)).isEmpty());
     }
 

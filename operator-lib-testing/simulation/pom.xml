@@ -38,10 +38,6 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
 
     <!-- for package-private values only: users need it neither to compile nor to run -->
     <dependency>

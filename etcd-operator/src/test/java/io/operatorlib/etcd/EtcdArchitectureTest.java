@@ -20,8 +20,6 @@ import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
-import io.operatorlib.etcd.internal.coreos.ManifestText;
-import io.operatorlib.etcd.internal.coreos.ManifestYaml;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.restore.RestoredMember;
@@ -221,12 +219,7 @@ final class EtcdArchitectureTest {
                 .that(DescribedPredicate.not(CLIENT.or(SNAPSHOT_COMMAND)
                         .or(SNAPSHOT_CONTENT)
                         .or(among(
-                                "read and write text",
-                                EtcdOperator.class,
-                                ImportCommand.class,
-                                ManifestText.class,
-                                ManifestYaml.class,
-                                RestoreCommand.class))))
+                                "read and write text", EtcdOperator.class, ImportCommand.class, RestoreCommand.class))))
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
                                 "java.lang..",
@@ -250,6 +243,7 @@ final class EtcdArchitectureTest {
                                 "io.operatorlib.conversion",
                                 "io.operatorlib.crd",
                                 "io.operatorlib.tls",
+                                "io.operatorlib.yaml",
                                 "io.operatorlib.etcd..")
                         .or(JavaClass.Predicates.equivalentTo(Generated.class)))
                 .check(CLASSES);

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -238,7 +239,7 @@ public final class Crd {
 
     /** The manifest in YAML: identical, byte for byte, for the same types. */
     public String yaml() {
-        return Yaml.of(tree());
+        return YamlWriter.of(tree());
     }
 
     /** The manifest in JSON: identical, byte for byte, for the same types. */

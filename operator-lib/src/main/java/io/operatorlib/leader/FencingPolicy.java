@@ -1,5 +1,6 @@
 package io.operatorlib.leader;
 
+import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -109,11 +110,11 @@ public record FencingPolicy(LeaderElection election, String serviceAccount, List
                     namespace: %5$s
                     parameterNotFoundAction: Deny
                 """.formatted(
-                        election.name() + "-fence",
+                        YamlWriter.text(election.name() + "-fence"),
                         rules.stream().map(FencingPolicy::yaml).collect(Collectors.joining("\n")),
                         serviceAccount,
-                        election.name(),
-                        election.namespace());
+                        YamlWriter.text(election.name()),
+                        YamlWriter.text(election.namespace()));
     }
 
     private static String yaml(Rule rule) {

@@ -17,6 +17,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.SchemaObjections;
 import io.operatorlib.internal.schema.TypeSchemas;
+import io.operatorlib.internal.yaml.YamlWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -286,10 +287,12 @@ class CrdTest {
                  "dash":"- a","quote":"it's \\"so\\"","lines":"a\\nb\\n","empty":"","space":" a ","tilde":"~","at":"@a","ü":"ü",
                  "nested":[[1,2],[],{},[{"a":[{"b":1,"c":[3]}]}]],"true":true,"number":1.5,"star":"*a","x":"0x1F","u":"\\u2028"}
                 """);
-        Object read = new org.yaml.snakeyaml.Yaml(new SafeConstructor(new LoaderOptions())).load(Yaml.of(tree));
+        Object read = new org.yaml.snakeyaml.Yaml(new SafeConstructor(new LoaderOptions())).load(YamlWriter.of(tree));
         var gson = new com.google.gson.GsonBuilder().serializeNulls().create();
 
-        assertThat(Json.equal(gson.toJsonTree(read), tree)).as(Yaml.of(tree)).isTrue();
+        assertThat(Json.equal(gson.toJsonTree(read), tree))
+                .as(YamlWriter.of(tree))
+                .isTrue();
     }
 
     record OldSpec(@Nullable Integer replicas) {}

@@ -1,18 +1,15 @@
 package io.operatorlib.testing;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * The service account and the RBAC manifests of an operator, as read from its install manifest. A test that runs the
@@ -38,11 +35,9 @@ public record InstallManifestRbac(Caller operator, List<JsonObject> manifests) {
      */
     public static InstallManifestRbac read(String account, Path manifest) {
         try {
-            var yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
             var manifests = new ArrayList<JsonObject>();
-            for (var document : yaml.loadAll(Files.readString(manifest))) {
-                var object = new Gson().toJsonTree(document).getAsJsonObject();
-                if (KINDS.contains(object.get("kind").getAsString())) {
+            for (JsonObject object : YamlReader.KUBECTL.objects(YamlReader.text(manifest))) {
+                if (KINDS.contains(Json.text(object, "kind"))) {
                     manifests.add(object);
                 }
             }

@@ -123,7 +123,7 @@ public final class ImportCommand {
 
     private void add(String source, byte[] bytes) {
         try {
-            objects.addAll(ManifestYaml.read(ManifestText.decode(bytes)));
+            objects.addAll(ManifestYaml.read(bytes));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(source + ": " + e.getMessage(), e);
         }

@@ -7,6 +7,7 @@ import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import io.operatorlib.etcd.legacy.BackupConversion;
 import io.operatorlib.etcd.legacy.ClusterConversion;
 import io.operatorlib.etcd.legacy.Trees;
+import io.operatorlib.yaml.KubeYaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ public record ManifestImport(String manifests, List<String> notes) {
         String what = kind + " " + metadata.get("name");
         if (isCluster(object)) {
             var spec = spec(object);
-            manifests.add(ManifestYaml.write(today("EtcdCluster", metadata, spec)));
+            manifests.add(KubeYaml.write(today("EtcdCluster", metadata, spec)));
             notes(spec).forEach(note -> notes.add(what + note));
         } else if (kind.equals("EtcdRestore")
                 && apiVersion.equals(V1BETA2)
@@ -53,7 +54,7 @@ public record ManifestImport(String manifests, List<String> notes) {
                     what + " is left out: the CoreOS operator has dealt with it, and it would replace the data again");
         } else if (apiVersion.equals(V1BETA2) && BackupConversion.KINDS.contains(kind)) {
             manifests.add(
-                    ManifestYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
+                    KubeYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
             if (kind.equals("EtcdRestore")) {
                 notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
             }

@@ -59,7 +59,8 @@ class ImportCommandTest {
         assertThat(run(MANIFEST.getBytes(StandardCharsets.UTF_8))).isZero();
         assertThat(errors()).isEmpty();
         assertThat(output())
-                .contains("owner: Jürgen Œuvré 数据库", "window: '12:30'", "since: '2024-01-01'", "note: '12:31'")
+                .contains(
+                        "owner: \"Jürgen Œuvré 数据库\"", "window: \"12:30\"", "since: \"2024-01-01\"", "note: \"12:31\"")
                 .contains("size: 3", "version: 3.4.23");
     }
 

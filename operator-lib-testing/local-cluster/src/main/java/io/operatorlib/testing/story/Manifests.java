@@ -1,19 +1,16 @@
 package io.operatorlib.testing.story;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** YAML manifests, applied as {@code kubectl apply --server-side -f} does. */
 public final class Manifests {
@@ -46,23 +43,14 @@ public final class Manifests {
     }
 
     private static List<JsonObject> documents(String yaml) {
-        var gson = new Gson();
         var documents = new ArrayList<JsonObject>();
-        for (Object document : new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(yaml)) {
-            if (document != null) {
-                documents.add(resource(gson.toJsonTree(document), documents.size() + 1));
-            }
-        }
+        YamlReader.KUBECTL.objects(yaml).forEach(object -> documents.add(resource(object, documents.size() + 1)));
         return documents;
     }
 
-    private static JsonObject resource(JsonElement document, int number) {
-        if (document instanceof JsonObject object
-                && Stream.of(
-                                Json.text(object, "apiVersion"),
-                                Json.text(object, "kind"),
-                                Json.text(object, "metadata", "name"))
-                        .noneMatch(String::isEmpty)) {
+    private static JsonObject resource(JsonObject object, int number) {
+        if (Stream.of(Json.text(object, "apiVersion"), Json.text(object, "kind"), Json.text(object, "metadata", "name"))
+                .noneMatch(String::isEmpty)) {
             return object;
         }
         throw new IllegalArgumentException(

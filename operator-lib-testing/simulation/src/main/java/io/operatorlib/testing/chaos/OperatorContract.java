@@ -4,6 +4,7 @@ import static io.operatorlib.testing.internal.ClusterDiagnosis.collection;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -11,7 +12,6 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.internal.MutedLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,12 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * The seven guidelines for operators that CoreOS published in 2016, as seven tests, and a test beside each {@link Neighbour}. A subclass provides its operator by
@@ -269,11 +265,8 @@ public abstract class OperatorContract<W> {
     }
 
     private static List<JsonObject> documents(Path path) {
-        var yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
         try {
-            return StreamSupport.stream(yaml.loadAll(Files.readString(path)).spliterator(), false)
-                    .map(document -> new Gson().toJsonTree(document).getAsJsonObject())
-                    .toList();
+            return YamlReader.KUBECTL.objects(YamlReader.text(path));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

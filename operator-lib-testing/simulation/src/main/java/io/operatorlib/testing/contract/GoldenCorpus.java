@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.yaml.YamlReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * A corpus of objects as earlier releases stored them, {@code name.yaml}, each with its spec in other versions, for example
@@ -44,8 +42,9 @@ record GoldenCorpus(Path folder) {
         for (Path file : files()) {
             String name = file.getFileName().toString();
             if (name.endsWith(OBJECT)) {
-                JsonObject object = new Gson()
-                        .toJsonTree(new Yaml(new SafeConstructor(new LoaderOptions())).load(text(file)))
+                JsonObject object = YamlReader.KUBECTL
+                        .first(text(file))
+                        .orElseGet(JsonObject::new)
                         .getAsJsonObject();
                 if (Json.text(object, "kind").equals(kind.kind())
                         && Json.text(object, "apiVersion").startsWith(kind.group() + "/")) {

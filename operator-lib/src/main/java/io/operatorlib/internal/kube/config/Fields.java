@@ -154,10 +154,6 @@ record Fields(String place, Path folder, Map<?, ?> values) {
     /** The field as JSON. */
     JsonElement json(String field) {
         Object value = values.get(field);
-        try {
-            return value == null ? JsonNull.INSTANCE : new Gson().toJsonTree(value);
-        } catch (IllegalArgumentException | StackOverflowError e) { // .nan, or an alias of something around it
-            throw refused(field, "cannot be written as JSON");
-        }
+        return value == null ? JsonNull.INSTANCE : new Gson().toJsonTree(value);
     }
 }

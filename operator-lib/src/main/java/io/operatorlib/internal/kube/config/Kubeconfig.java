@@ -1,36 +1,21 @@
 package io.operatorlib.internal.kube.config;
 
-import java.io.ByteArrayInputStream;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.yaml.YamlReader;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.reader.UnicodeReader;
-import org.yaml.snakeyaml.representer.Representer;
-import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * One or more kubeconfig files, merged as kubectl merges them: of two clusters, users or contexts with the same name,
  * the one of the earlier file counts, as a whole; the current context comes from the first file that names one.
  */
 final class Kubeconfig {
-    /** A kubeconfig of a thousand clusters has a few megabytes. */
-    private static final int LARGEST = 64 * 1024 * 1024;
-
     private final Map<String, Fields> clusters = new LinkedHashMap<>();
     private final Map<String, Fields> users = new LinkedHashMap<>();
     private final Map<String, Fields> contexts = new LinkedHashMap<>();
@@ -48,40 +33,30 @@ final class Kubeconfig {
         var all = new Kubeconfig();
         for (Path file : files) {
             try {
-                all.add(file, Files.readAllBytes(file));
+                all.add(file, YamlReader.text(file));
             } catch (NoSuchFileException e) {
                 // as kubectl: KUBECONFIG may name files that do not exist yet
             } catch (IOException e) {
                 throw new IllegalStateException("the kubeconfig " + file + " cannot be read: " + e, e);
-            } catch (YAMLException e) {
-                // without the cause, which quotes the line: it may contain a secret
-                throw new IllegalStateException("the kubeconfig " + file + " cannot be read: " + problem(e));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalStateException("the kubeconfig " + file + " cannot be read: " + e.getMessage());
             }
         }
         return all;
     }
 
-    private static String problem(YAMLException e) {
-        if (e.getCause() instanceof CharacterCodingException) {
-            return "save it as UTF-8";
-        }
-        return e instanceof MarkedYAMLException marked && marked.getProblemMark() != null
-                ? "line " + (marked.getProblemMark().getLine() + 1) + ": " + marked.getProblem()
-                : "it is not YAML";
-    }
-
-    private void add(Path file, byte[] bytes) throws IOException {
+    private void add(Path file, String text) {
         source = source.isEmpty() ? file.toString() : source + ", " + file;
-        Object root = parse(bytes);
+        JsonElement root = YamlReader.KUBECTL.first(text).orElse(null);
         if (root == null) {
             return;
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file.toAbsolutePath());
         String place = "the kubeconfig " + file + " cannot be used: ";
-        if (!(root instanceof Map<?, ?> values)) {
+        if (!(root instanceof JsonObject values)) {
             throw new IllegalStateException(place + "it is not a YAML object");
         }
-        var config = new Fields(place, folder, values);
+        var config = new Fields(place, folder, YamlReader.plain(values));
         expect(config, "apiVersion", "v1");
         expect(config, "kind", "Config");
         merge(config, "clusters", "cluster", clusters);
@@ -109,29 +84,6 @@ final class Kubeconfig {
             }
         }
         own.forEach(all::putIfAbsent);
-    }
-
-    /** Parses the first YAML document, in UTF-8 or UTF-16, with or without a byte order mark. JSON is YAML, too. */
-    private static @Nullable Object parse(byte[] bytes) throws IOException {
-        var options = new LoaderOptions();
-        options.setCodePointLimit(LARGEST);
-        options.setWarnOnDuplicateKeys(false); // the last one counts
-        var output = new DumperOptions();
-        var yaml = new Yaml(new SafeConstructor(options), new Representer(output), output, options, new WithoutDates());
-        try (var reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
-            var documents = yaml.loadAll(reader).iterator();
-            return documents.hasNext() ? documents.next() : null;
-        }
-    }
-
-    /** Reads a text that looks like a date as a text, as kubectl does. */
-    private static final class WithoutDates extends Resolver {
-        @Override
-        public void addImplicitResolver(Tag tag, Pattern regexp, String first, int limit) {
-            if (!tag.equals(Tag.TIMESTAMP)) {
-                super.addImplicitResolver(tag, regexp, first, limit);
-            }
-        }
     }
 
     /** The files that were read; empty for none. */

@@ -140,8 +140,8 @@ class KubeconfigTest {
     @Test
     void aContextNamesAClusterAndAUserThatExist() {
         String text = config("", "");
-        assertThatThrownBy(() -> current(text.replace("current-context: x", "current-context: y")))
-                .hasMessageContaining("current-context: there is no context y in [x]");
+        assertThatThrownBy(() -> current(text.replace("current-context: x", "current-context: z")))
+                .hasMessageContaining("current-context: there is no context z in [x]");
         assertThatThrownBy(() -> current(text.replace("cluster: c, user", "cluster: d, user")))
                 .hasMessageContaining("contexts[x].context.cluster: there is no cluster d");
         assertThatThrownBy(() -> current(text.replace("user: u", "user: v")))
@@ -171,6 +171,6 @@ class KubeconfigTest {
             assertThat(Kubeconfig.read(List.of(file)).current().user().token()).isEqualTo("t");
         }
         Path file = Files.write(folder.resolve("config"), (text + "# \u00fc").getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> Kubeconfig.read(List.of(file))).hasMessageContaining("save it as UTF-8");
+        assertThatThrownBy(() -> Kubeconfig.read(List.of(file))).hasMessageContaining("save the file as UTF-8");
     }
 }

@@ -1,7 +1,9 @@
 package io.operatorlib.testing.apiserver.http;
 
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
@@ -103,12 +105,18 @@ final class ResourceHandler {
             body = http.body().hasRemaining() ? protobuf.json(http.bytes()).toString() : "";
         }
         if (YAML.contains(type) && !body.isBlank()) {
-            body = body.stripLeading().startsWith("{") && isJson(body)
-                    ? body
-                    : Yaml.json(body).toString();
+            body = body.stripLeading().startsWith("{") && isJson(body) ? body : json(body);
             type = type.equals("application/apply-patch+yaml") ? type : "application/json";
         }
         return new ApiRequest(method, http.path(), http.query(), type, body, ApiRequest.DEADLINE, OptionalLong.empty());
+    }
+
+    private static String json(String yaml) {
+        try {
+            return YamlReader.STRICT.first(yaml).orElse(JsonNull.INSTANCE).toString();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("error converting YAML to JSON: " + e.getMessage(), e);
+        }
     }
 
     private static boolean isJson(String text) {

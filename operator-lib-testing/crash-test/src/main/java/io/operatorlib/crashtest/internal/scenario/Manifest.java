@@ -1,6 +1,5 @@
 package io.operatorlib.crashtest.internal.scenario;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
@@ -17,11 +16,7 @@ public record Manifest(Path file, JsonObject object) {
     static List<Manifest> read(Path path) {
         var manifests = new ArrayList<Manifest>();
         for (Path file : files(path)) {
-            for (JsonElement document : YamlFiles.read(file)) {
-                List<JsonElement> items =
-                        Json.text(document, "kind").equals("List") ? Json.list(document, "items") : List.of(document);
-                items.forEach(item -> manifests.add(of(file, item)));
-            }
+            YamlFiles.manifests(file).forEach(object -> manifests.add(of(file, object)));
         }
         if (manifests.isEmpty()) {
             throw new CannotTestException(path + " contains no Kubernetes object");
@@ -42,14 +37,14 @@ public record Manifest(Path file, JsonObject object) {
         }
     }
 
-    private static Manifest of(Path file, JsonElement document) {
+    private static Manifest of(Path file, JsonObject document) {
         for (String field : List.of("apiVersion", "kind", "metadata.name")) {
             if (Json.text(document, field.split("\\.")).isEmpty()) {
                 throw new CannotTestException(file + ": an object has no " + field
                         + ". Give plain manifests; render Helm charts and kustomizations first.");
             }
         }
-        return new Manifest(file, document.getAsJsonObject());
+        return new Manifest(file, document);
     }
 
     public String kind() {

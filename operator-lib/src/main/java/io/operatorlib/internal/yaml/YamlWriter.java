@@ -1,4 +1,4 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.yaml;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -10,17 +10,25 @@ import java.util.regex.Pattern;
 
 /**
  * Writes a JSON tree as YAML in block style. A string is unquoted only if no YAML parser could read it as another type.
- * Otherwise it is quoted as in JSON, which is valid YAML.
+ * Otherwise it is quoted as in JSON, with escapes for the characters that YAML forbids or takes for line breaks.
  */
-final class Yaml {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9_./-]*");
+public final class YamlWriter {
+    private static final Pattern PLAIN =
+            Pattern.compile("[A-Za-z][A-Za-z0-9_./-]*|[0-9]+(\\.[0-9]+){2,}|[1-9][0-9]*([KMGTPE]i|[hms])");
+
+    /** Parsers look this far for the colon after a key, unless a question mark announces it. */
+    private static final int LONGEST_SIMPLE_KEY = 1000;
 
     // YAML 1.1 reads these as a boolean or as null
     private static final Set<String> RESERVED = Set.of("y", "n", "yes", "no", "true", "false", "on", "off", "null");
 
-    private Yaml() {}
+    private YamlWriter() {}
 
-    static String of(JsonObject tree) {
+    /** One document. */
+    public static String of(JsonObject tree) {
+        if (tree.isEmpty()) {
+            return "{}\n";
+        }
         var out = new StringBuilder();
         members(out, tree, "");
         return out.toString();
@@ -28,8 +36,9 @@ final class Yaml {
 
     private static void members(StringBuilder out, JsonObject object, String indent) {
         for (var member : object.entrySet()) {
+            String key = text(member.getKey());
             out.append(indent)
-                    .append(scalar(new JsonPrimitive(member.getKey())))
+                    .append(key.length() > LONGEST_SIMPLE_KEY ? "? " + key + "\n" + indent : key)
                     .append(':');
             value(out, member.getValue(), indent);
         }
@@ -60,11 +69,25 @@ final class Yaml {
     }
 
     private static String scalar(JsonElement value) {
-        if (value instanceof JsonPrimitive primitive && primitive.isString()) {
-            String text = primitive.getAsString();
-            boolean plain = PLAIN.matcher(text).matches() && !RESERVED.contains(text.toLowerCase(Locale.ROOT));
-            return plain ? text : value.toString();
+        return value instanceof JsonPrimitive primitive && primitive.isString()
+                ? text(primitive.getAsString())
+                : value.toString(); // numbers, booleans, null, {} and []
+    }
+
+    /** A string as it stands in a document, in block or flow style. */
+    public static String text(String text) {
+        if (PLAIN.matcher(text).matches() && !RESERVED.contains(text.toLowerCase(Locale.ROOT))) {
+            return text;
         }
-        return value.toString(); // numbers, booleans, null, {} and []
+        var quoted = new StringBuilder();
+        new JsonPrimitive(text).toString().codePoints().forEach(point -> {
+            boolean forbidden = (point >= 0x7f && point <= 0x9f)
+                    || point == 0xfeff
+                    || point == 0xfffe
+                    || point == 0xffff
+                    || Character.getType(point) == Character.SURROGATE;
+            quoted.append(forbidden ? String.format("\\u%04x", point) : Character.toString(point));
+        });
+        return quoted.toString();
     }
 }

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.internal.coreos;
+package io.operatorlib.internal.yaml;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Decodes text files as people and Windows save them: UTF-8, UTF-16 and UTF-32, with and without a byte order mark. */
-public final class ManifestText {
+public final class YamlText {
     /** Byte order marks; the longer ones first, because one begins with another. */
     private static final Map<Charset, byte[]> MARKS = new LinkedHashMap<>();
 
@@ -22,14 +22,14 @@ public final class ManifestText {
         MARKS.put(StandardCharsets.UTF_16BE, new byte[] {(byte) 0xfe, (byte) 0xff});
     }
 
-    private ManifestText() {}
+    private YamlText() {}
 
     /**
      * Decodes a text that begins with an ASCII character.
      *
      * @throws IllegalArgumentException if it is neither UTF-8 nor marked as another encoding; the message names the line
      */
-    static String decode(byte[] bytes) {
+    public static String decode(byte[] bytes) {
         for (var mark : MARKS.entrySet()) {
             int length = mark.getValue().length;
             if (bytes.length >= length && Arrays.equals(bytes, 0, length, mark.getValue(), 0, length)) {
@@ -56,6 +56,6 @@ public final class ManifestText {
             throw new IllegalArgumentException("line " + line + " is not valid " + charset
                     + ": save the file as UTF-8, or convert it, for example with iconv -f WINDOWS-1252 -t UTF-8");
         }
-        return out.flip().toString().replace("\n\uFEFF", "\n"); // files that were joined have a mark each
+        return out.flip().toString();
     }
 }

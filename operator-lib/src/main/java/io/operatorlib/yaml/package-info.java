@@ -1,0 +1,5 @@
+/** Reads and writes manifests as kubectl does. */
+@NullMarked
+package io.operatorlib.yaml;
+
+import org.jspecify.annotations.NullMarked;

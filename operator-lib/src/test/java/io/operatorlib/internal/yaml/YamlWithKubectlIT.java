@@ -1,0 +1,100 @@
+package io.operatorlib.internal.yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonStreamParser;
+import io.operatorlib.internal.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.Programs;
+
+/** The real kubectl and the reader find the same objects in a file. kubectl needs no server for that. */
+@Timeout(120)
+class YamlWithKubectlIT {
+    private static final String HEAD = "---\napiVersion: example.com/v1\nkind: Thing\nmetadata: {name: a}\n";
+    private static final int SAMPLES = Integer.getInteger("operatorlib.yaml.samples", 2000);
+
+    @TempDir
+    Path folder;
+
+    private List<JsonObject> kubectl(String text) throws Exception {
+        Path file = Files.writeString(folder.resolve("in.yaml"), text);
+        Path errors = folder.resolve("errors");
+        // removing a label that no object has prints the objects unchanged
+        var builder = new ProcessBuilder(
+                        Programs.kubernetes().resolve("kubectl").toString(),
+                        "label",
+                        "--local",
+                        "-f",
+                        file.toString(),
+                        "none-",
+                        "-o",
+                        "json")
+                .redirectError(errors.toFile());
+        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
+        Process process = builder.start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(Files.readString(errors)).isZero();
+        var objects = new ArrayList<JsonObject>();
+        new JsonStreamParser(out.replaceAll("(?m)^label \"none\" not found\\.$", "")).forEachRemaining(printed -> {
+            JsonObject object = printed.getAsJsonObject();
+            Json.object(object, "metadata").remove("labels");
+            objects.add(object);
+        });
+        return objects;
+    }
+
+    private void compare(String text) throws Exception {
+        List<JsonObject> theirs = kubectl(text);
+        List<JsonObject> ours = YamlReader.KUBECTL.objects(text);
+        assertThat(ours).isNotEmpty().hasSameSizeAs(theirs);
+        for (int i = 0; i < ours.size(); i++) {
+            assertThat(ours.get(i)).isEqualTo(theirs.get(i));
+        }
+    }
+
+    @Test
+    void theKnownFormsAreReadAlike() throws Exception {
+        compare(HEAD + String.join("\n" + HEAD, YamlReaderTest.FORMS.keySet()));
+        for (String file : YamlReaderTest.FILES) {
+            compare(file);
+        }
+    }
+
+    @Test
+    void unquotedValuesAreReadAlike() throws Exception {
+        var random = YamlSamples.random();
+        compare(String.join(
+                "",
+                Stream.generate(() -> YamlSamples.unquoted(random))
+                        .limit(SAMPLES)
+                        .map(text -> HEAD + "typed: '" + text + "'\nread: " + text + "\n")
+                        .toList()));
+    }
+
+    @Test
+    void kubectlReadsWhatWasWritten() throws Exception {
+        var random = YamlSamples.random();
+        var specs = Stream.generate(() -> YamlSamples.object(random, 4))
+                .limit(SAMPLES)
+                .toList();
+
+        List<JsonObject> read = kubectl(String.join(
+                "",
+                specs.stream()
+                        .map(spec -> HEAD + YamlWriter.of(Json.with(new JsonObject(), "spec", spec)))
+                        .toList()));
+
+        for (int i = 0; i < SAMPLES; i++) {
+            assertThat(read.get(i).get("spec")).isEqualTo(specs.get(i));
+        }
+    }
+}

@@ -53,8 +53,7 @@ public record ManifestImport(String manifests, List<String> notes) {
             notes.add(
                     what + " is left out: the CoreOS operator has dealt with it, and it would replace the data again");
         } else if (apiVersion.equals(V1BETA2) && BackupConversion.KINDS.contains(kind)) {
-            manifests.add(
-                    KubeYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
+            manifests.add(KubeYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
             if (kind.equals("EtcdRestore")) {
                 notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
             }

@@ -74,7 +74,7 @@ final class InstancePod {
         V1Pod pod = Yaml.loadAs(template, V1Pod.class)
                 .metadata(meta(seen, name).putAnnotationsItem(PodTemplate.ANNOTATION, from.json()));
         from.labels().forEach(Objects.requireNonNull(pod.getMetadata())::putLabelsItem);
-        var spec = Objects.requireNonNull(pod.getSpec()).hostname(name).addVolumesItem(volume);
+        Objects.requireNonNull(pod.getSpec()).hostname(name).addVolumesItem(volume);
         container(pod).image(from.imageName()).resources(from.resources());
         return pod;
     }

@@ -60,12 +60,12 @@ final class Apps {
         return scenario.setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster));
     }
 
-    private static Operator operator(Controller<Spec, Status> controller) {
+    static Operator operator(Controller<Spec, Status> controller) {
         return Operator.named("apps").crd(Crd.hub(KIND)).controller(controller);
     }
 
     /** The expectation is about the status only: the checks of the neighbours must find the rest. */
-    private static ChaosScenario<SimCluster> withApp(ChaosScenario<SimCluster> scenario) {
+    static ChaosScenario<SimCluster> withApp(ChaosScenario<SimCluster> scenario) {
         return scenario.given("""
                         {"apiVersion": "zoo.operatorlib.io/v1", "kind": "App", "metadata": {"name": "web",
                          "namespace": "default"}, "spec": {"image": "web:1", "secret": "login"}}""")

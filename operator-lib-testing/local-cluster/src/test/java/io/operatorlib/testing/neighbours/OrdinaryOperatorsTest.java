@@ -21,6 +21,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
@@ -31,6 +32,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +43,8 @@ import testsupport.Samples;
 /** Operators that follow the manual, and leave it to the library to get along with their neighbours. */
 @Sampled
 class OrdinaryOperatorsTest {
+    record Note(@Nullable String text) {}
+
     static List<ChaosScenario<SimCluster>> operators() {
         return Samples.everyNth(
                 8,
@@ -163,6 +168,19 @@ class OrdinaryOperatorsTest {
                         cluster -> cluster.get("/api/v1/namespaces/default/pods/web")
                                 .filter(pod -> SimCluster.holds(pod, "Registered"))
                                 .isPresent());
+    }
+
+    @Test
+    void objectsOfAnotherKindThatItReconcilesAreNotUnrelated(@TempDir Path folder) {
+        Kind<Note, Status> notes = Kind.of("zoo.operatorlib.io", "v1", "Note", Note.class, Status.class);
+        var scenario = Apps.withApp(ChaosScenario.of(
+                "has two kinds",
+                ports -> Apps.operator(Apps.controller().reconcile(Apps::withSettings))
+                        .crd(Crd.hub(notes))
+                        .controller(Controller.of(notes).reconcile(seen -> Plan.of(new Status("none"))))
+                        .start(ports.environment())));
+        var report = Chaos.of(1).into(folder).neighbours(Apps.beside(Neighbour.UNRELATED_OBJECTS, scenario));
+        assertThat(report.times()).containsKey("UNRELATED_OBJECTS");
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.chaos;
 
-import io.operatorlib.testing.internal.RandomKeys;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
@@ -10,6 +9,7 @@ import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
+import io.operatorlib.testing.internal.RandomKeys;
 import io.operatorlib.testing.internal.neighbours.Marks;
 import java.util.ArrayList;
 import java.util.Collections;

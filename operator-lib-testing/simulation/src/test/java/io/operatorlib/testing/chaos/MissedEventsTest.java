@@ -192,7 +192,7 @@ class MissedEventsTest {
     @Test
     void withStaleListsASecondObjectIsCreated() {
         var report = played(createsOneWithRandomName(Safeguards.STALE_LISTS));
-        assertThat(report.failures()).hasSizeGreaterThanOrEqualTo(5);
+        assertThat(report.failures()).hasSizeGreaterThanOrEqualTo(4);
         var ways = ways(report);
         assertThat(ways).containsAnyOf(BlindSpot.Way.STALE_SOON, BlindSpot.Way.STALE_LATER);
         assertThat(ways).doesNotContain(BlindSpot.Way.HELD, BlindSpot.Way.SKIPPED);

@@ -51,15 +51,23 @@ public final class UnrelatedObjects {
     /** One run, if the operator watches other kinds than those of its resources. */
     public static List<Trial> trials(Survey survey) {
         List<String> kinds = survey.watched().stream()
-                .filter(resource -> !survey.resourceKinds().contains(resource))
+                .filter(resource -> survey.resourceKinds().stream().noneMatch(own -> isLike(own, resource)))
                 .filter(resource -> History.isTracked(resource.replaceFirst("[.].*", "")))
                 .filter(resource -> !resource.startsWith("customresourcedefinitions."))
                 .toList();
         return kinds.isEmpty() || survey.resources().isEmpty()
                 ? List.of()
                 : List.of(new Trial(
-                        "the cluster has " + COUNT + " unrelated objects of each of " + kinds,
+                        "the cluster has " + COUNT + " unrelated objects of each watched kind",
                         stage -> play(stage, kinds, survey.resources().get(0))));
+    }
+
+    /** The operator may reconcile the other kinds of its own API group, too, although the scenario has none of them. */
+    private static boolean isLike(String own, String resource) {
+        String group = own.replaceFirst("^[^.]*", "");
+        boolean custom = group.lastIndexOf('.') > 0 && !group.endsWith(".k8s.io");
+        return resource.equals(own)
+                || (custom && resource.replaceFirst("^[^.]*", "").equals(group));
     }
 
     private static void play(Stage stage, List<String> kinds, ObjectId near) {

@@ -86,7 +86,7 @@ public final class ClusterReconciler {
     /** The plan, after the steps for the certificates that it needs. */
     private static Plan<ClusterStatus> withSecrets(
             Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Plan<ClusterStatus> plan) {
-        return NextSteps.joined(new CertificateIssuer(seen, inventory).before(plan), plan);
+        return new CertificateIssuer(seen, inventory).before(plan).and(plan);
     }
 
     static NextSteps nextSteps(

@@ -323,7 +323,7 @@ public final class RestoreSteps {
         // whichever failed last comes last, so that neither prevents the other
         boolean othersFail = seen.lastOutcome() instanceof Outcome.Failed
                 && memberFailure(restoration, pod).isEmpty();
-        return othersFail ? first(plan) : next.withPlan(NextSteps.joined(next.plan(), plan));
+        return othersFail ? first(plan) : next.withPlan(next.plan().and(plan));
     }
 
     /** The new member is the only one in the record: the old ones end, and the others join it. */
@@ -408,7 +408,7 @@ public final class RestoreSteps {
 
     /** These steps, and then those that the cluster needs anyway. */
     private NextSteps first(Plan<ClusterStatus> plan) {
-        return next.withPlan(NextSteps.joined(plan, next.plan()));
+        return next.withPlan(plan.and(next.plan()));
     }
 
     private static boolean isRestoring(V1PersistentVolumeClaim claim) {

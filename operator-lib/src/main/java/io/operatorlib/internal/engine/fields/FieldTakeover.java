@@ -115,11 +115,12 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
     /** The outermost fields of a set that a value does not have. */
     private static JsonObject dropped(JsonObject fields, @Nullable JsonElement value) {
         var dropped = new JsonObject();
+        var parts = ManagedFields.parts(value, fields);
         fields.asMap().forEach((edge, below) -> {
             if (edge.equals(ManagedFields.ITSELF)) {
                 return;
             }
-            JsonElement part = ManagedFields.follow(value, edge);
+            JsonElement part = parts.apply(edge);
             JsonObject inner = dropped(below.getAsJsonObject(), part);
             if (part == null && !MAPS.contains(edge)) {
                 dropped.add(edge, new JsonObject());

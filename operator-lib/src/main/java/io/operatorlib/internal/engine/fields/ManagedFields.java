@@ -5,8 +5,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.operatorlib.internal.json.Json;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,13 +124,32 @@ public final class ManagedFields {
                 .orElse(null);
     }
 
+    /** Like {@link #follow}, for all edges of a field set: a list is searched once, and not for each of them. */
+    static Function<String, @Nullable JsonElement> parts(@Nullable JsonElement value, JsonObject fields) {
+        if (!(value instanceof JsonArray list)) {
+            return edge -> follow(value, edge);
+        }
+        var owned = new OwnedItems(fields);
+        var byEdge = new HashMap<String, JsonElement>();
+        var incomplete = new JsonArray();
+        for (JsonElement item : list) {
+            String edge = owned.edgeOf(item);
+            if (edge != null) {
+                byEdge.put(edge, item);
+            } else if (item instanceof JsonObject object && !object.keySet().containsAll(owned.keys())) {
+                incomplete.add(item);
+            }
+        }
+        return edge -> byEdge.containsKey(edge) ? byEdge.get(edge) : follow(incomplete, edge);
+    }
+
     /** The keys of the item, or the element, that a {@code k:} or {@code v:} edge names. */
     static JsonElement identity(String edge) {
         return JsonParser.parseString(edge.substring(2));
     }
 
     /** Tells whether an item contradicts none of the keys. It may leave one to the default of the server. */
-    static boolean mayHaveKeys(JsonElement item, JsonElement keys) {
+    private static boolean mayHaveKeys(JsonElement item, JsonElement keys) {
         return item instanceof JsonObject object
                 && keys.getAsJsonObject().entrySet().stream()
                         .allMatch(key ->

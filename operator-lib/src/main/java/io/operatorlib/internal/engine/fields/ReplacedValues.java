@@ -56,9 +56,11 @@ public final class ReplacedValues {
             } else if (value instanceof JsonObject object && wanted instanceof JsonObject wantedObject) {
                 members(object, wantedObject, own, foreign);
             } else {
+                var items = ManagedFields.parts(value, own);
+                var wantedItems = ManagedFields.parts(wanted, own);
                 own.keySet().forEach(item -> {
-                    if (ManagedFields.follow(value, item) instanceof JsonObject object
-                            && ManagedFields.follow(wanted, item) instanceof JsonObject wantedObject) {
+                    if (items.apply(item) instanceof JsonObject object
+                            && wantedItems.apply(item) instanceof JsonObject wantedObject) {
                         members(object, wantedObject, Json.object(own, item), Json.object(foreign, item));
                     }
                 });

@@ -12,7 +12,6 @@ import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
 import org.immutables.value.Value;
 
@@ -90,20 +89,5 @@ public interface NextSteps extends WithNextSteps {
         return reason() == Reason.ALL_SERVING
                 ? withReason(Reason.CHANGING).withMessage(why).withBlocked(false)
                 : this;
-    }
-
-    /** One plan after the other. */
-    static Plan<ClusterStatus> joined(Plan<ClusterStatus> one, Plan<ClusterStatus> other) {
-        return new Plan<>(
-                other.status(),
-                joined(one.steps(), other.steps()),
-                joined(one.conditions(), other.conditions()),
-                joined(one.events(), other.events()),
-                joined(one.finalizers(), other.finalizers()),
-                one.requeueAfter().or(other::requeueAfter));
-    }
-
-    private static <T> List<T> joined(List<T> one, List<T> other) {
-        return Stream.concat(one.stream(), other.stream()).toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.access;
 
 import io.operatorlib.internal.access.RequiredPermission.Need;
+import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,8 +53,11 @@ public final class RbacManifests {
         }
         byPlace.forEach((place, there) -> documents.add(comment
                 + (place.isEmpty()
-                        ? document("ClusterRole", "  name: " + role + "\n", there)
-                        : document("Role", "  name: " + role + "\n  namespace: " + place + "\n", there))));
+                        ? document("ClusterRole", "  name: " + YamlWriter.text(role) + "\n", there)
+                        : document(
+                                "Role",
+                                "  name: " + YamlWriter.text(role) + "\n  namespace: " + YamlWriter.text(place) + "\n",
+                                there))));
     }
 
     /** These verbs let the operator grant itself anything, so only its author can decide on them. */
@@ -69,7 +73,10 @@ public final class RbacManifests {
         rules(some)
                 .forEach((rule, resources) -> text.append("- apiGroups: [\"" + rule.group() + "\"]\n")
                         .append("  resources: [" + String.join(", ", resources) + "]\n")
-                        .append(rule.object().isEmpty() ? "" : "  resourceNames: [" + rule.object() + "]\n")
+                        .append(
+                                rule.object().isEmpty()
+                                        ? ""
+                                        : "  resourceNames: [" + YamlWriter.text(rule.object()) + "]\n")
                         .append("  verbs: [" + String.join(", ", rule.verbs()) + "]\n"));
         return text.toString();
     }

@@ -77,7 +77,7 @@ public record RecordShape(Class<?> type, List<Component> components) {
             }
             return absence == Absence.EMPTY
                     ? !inclusion.equals("ALWAYS")
-                    : absence == Absence.NULL && (inclusion.equals("NON_EMPTY") || inclusion.equals("NON_DEFAULT"));
+                    : absence == Absence.NULL && inclusion.matches("NON_(EMPTY|DEFAULT)");
         }
 
         public Class<?> raw() {

@@ -67,16 +67,22 @@ enum ChildKind {
     static final Kind<FirewallSpec, Void> FIREWALLS =
             Kind.of("plans.example.com", "v1", "Firewall", FirewallSpec.class, Void.class);
 
-    final KindRef ref;
+    private final String apiVersion;
+    private final String kind;
     final Class<?> model;
 
     /** What another client applies, besides a label. */
     final String foreign;
 
     ChildKind(String apiVersion, String kind, Class<?> model, String foreign) {
-        this.ref = KindRef.assumed(apiVersion, kind);
+        this.apiVersion = apiVersion;
+        this.kind = kind;
         this.model = model;
         this.foreign = foreign;
+    }
+
+    KindRef ref() {
+        return KindRef.assumed(apiVersion, kind);
     }
 
     /** The members of an object besides its kind and metadata. */

@@ -159,8 +159,8 @@ final class PlanTrial {
             running.clear();
             for (Sequence sequence : batch) {
                 delete(KindRef.of(POSITIONS), PLANNED, sequence);
-                delete(sequence.kind().ref, PLANNED, sequence);
-                delete(sequence.kind().ref, DIRECT, sequence);
+                delete(sequence.kind().ref(), PLANNED, sequence);
+                delete(sequence.kind().ref(), DIRECT, sequence);
             }
         }
     }
@@ -197,7 +197,7 @@ final class PlanTrial {
 
     private Expected expected(Sequence sequence, int step) {
         int before = writes.getOrDefault(sequence.name(), 0);
-        KindRef kind = sequence.kind().ref;
+        KindRef kind = sequence.kind().ref();
         if (sequence.steps().get(step).foreign()) {
             client.apply(kind, key(DIRECT, sequence), sequence.foreign(), "theirs", true);
             client.apply(kind, key(PLANNED, sequence), sequence.foreign(), "theirs", true);
@@ -249,7 +249,7 @@ final class PlanTrial {
             return Optional.of(
                     "Reconciled is " + Json.text(reconciled, "status") + ": " + Json.text(reconciled, "message"));
         }
-        JsonObject child = comparable(client.get(sequence.kind().ref, key(PLANNED, sequence)));
+        JsonObject child = comparable(client.get(sequence.kind().ref(), key(PLANNED, sequence)));
         states.get(new Position(sequence.seed(), step)).add(PLANNED, child);
         if (!child.equals(expected.child())) {
             return Optional.of("the child has " + Json.diff(expected.child(), child) + " instead of "
@@ -267,7 +267,7 @@ final class PlanTrial {
 
     /** The reply to a direct apply. In the namespace for new objects it is a dry run. */
     private JsonObject apply(String namespace, Sequence sequence, JsonObject object) {
-        var request = ApiRequest.of(ApiRequest.Method.PATCH, sequence.kind().ref.path(key(namespace, sequence)))
+        var request = ApiRequest.of(ApiRequest.Method.PATCH, sequence.kind().ref().path(key(namespace, sequence)))
                 .with("fieldManager", "direct")
                 .with("force", "true")
                 .withBody("application/apply-patch+yaml", object.toString());

@@ -52,8 +52,8 @@ record Sequence(long seed, ChildKind kind, boolean untyped, boolean created, boo
 
     private static JsonObject object(ChildKind kind, String body, String metadata) {
         JsonObject object = Json.parse(body.replace('\'', '"'));
-        object.addProperty("apiVersion", kind.ref.apiVersion());
-        object.addProperty("kind", kind.ref.kind());
+        object.addProperty("apiVersion", kind.ref().apiVersion());
+        object.addProperty("kind", kind.ref().kind());
         object.add("metadata", Json.parse(metadata.replace('\'', '"')));
         return object;
     }
@@ -90,7 +90,7 @@ record Sequence(long seed, ChildKind kind, boolean untyped, boolean created, boo
 
     @Override
     public String toString() {
-        return "seed " + seed + " (" + kind.ref.kind() + (untyped ? ", untyped" : "") + (created ? ", created" : "")
+        return "seed " + seed + " (" + kind.ref().kind() + (untyped ? ", untyped" : "") + (created ? ", created" : "")
                 + (shared ? ", shared" : "") + ")";
     }
 }

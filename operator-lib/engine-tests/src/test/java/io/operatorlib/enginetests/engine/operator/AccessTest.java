@@ -100,6 +100,15 @@ class AccessTest {
     }
 
     @Test
+    void aNamespaceThatLooksLikeANumberOrAFlagStaysText() {
+        var namespaces = new ArrayList<Object>();
+        new Yaml()
+                .loadAll(OPERATOR.namespaces(List.of("123", "on")).rbacManifests())
+                .forEach(role -> namespaces.add(metadata(role).get("namespace")));
+        assertThat(namespaces).contains("123", "on");
+    }
+
+    @Test
     void whatIsMissingIsNamedUntilItIsGranted() {
         try (var world = new World()) {
             var checks = new ArrayList<AccessCheck>();

@@ -19,11 +19,14 @@ class GeneratedPlansIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final Duration LOOK = Duration.ofMillis(20);
 
+    /** Seeds beyond the sample that have found a fault: an ExternalName Service whose watch event differs from the reply. */
+    private static final long[] FOUND_SOMETHING = {1142};
+
     private final Scheduler scheduler = new RealScheduler();
 
     @Test
     void aPlanLeadsToWhatADirectApplyGivesAndBothServersAgree() throws Exception {
-        List<Long> seeds = PlanTrial.seeds(Integer.getInteger("operatorlib.plans.sequences", 150));
+        List<Long> seeds = PlanTrial.seeds(Integer.getInteger("operatorlib.plans.sequences", 150), FOUND_SOMETHING);
         PlanTrial real;
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             real = new PlanTrial(server.api(), this::await);

@@ -267,7 +267,8 @@ final class PlanTrial {
 
     /** The reply to a direct apply. In the namespace for new objects it is a dry run. */
     private JsonObject apply(String namespace, Sequence sequence, JsonObject object) {
-        var request = ApiRequest.of(ApiRequest.Method.PATCH, sequence.kind().ref().path(key(namespace, sequence)))
+        var request = ApiRequest.of(
+                        ApiRequest.Method.PATCH, sequence.kind().ref().path(key(namespace, sequence)))
                 .with("fieldManager", "direct")
                 .with("force", "true")
                 .withBody("application/apply-patch+yaml", object.toString());
@@ -340,11 +341,14 @@ final class PlanTrial {
         }
     }
 
-    /** The first seeds, or only those of the property {@code operatorlib.plans.seeds}, separated by commas. */
-    static List<Long> seeds(int count) {
+    /** The first seeds and some further ones, or only those of the property {@code operatorlib.plans.seeds}, separated by commas. */
+    static List<Long> seeds(int count, long... further) {
         String only = System.getProperty("operatorlib.plans.seeds", "");
         return only.isEmpty()
-                ? LongStream.range(0, count).boxed().toList()
+                ? LongStream.concat(LongStream.range(0, count), LongStream.of(further))
+                        .distinct()
+                        .boxed()
+                        .toList()
                 : Stream.of(only.split(",")).map(Long::valueOf).toList();
     }
 

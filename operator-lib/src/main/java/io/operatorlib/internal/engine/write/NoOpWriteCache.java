@@ -4,8 +4,10 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -32,7 +34,8 @@ public final class NoOpWriteCache {
 
     private record Key(ObjectRef target, Part part) {}
 
-    private record Value(long sent, long result) {}
+    /** @param version of the result, with its UID */
+    private record Value(long sent, long result, long version) {}
 
     /** The part of an object that a request writes. */
     enum Part {
@@ -61,13 +64,25 @@ public final class NoOpWriteCache {
         }
         var value = value(part, toSend, live);
         synchronized (this) {
-            return value.equals(results.get(key));
+            Value known = results.get(key);
+            // a watch can show a version of a built-in object with other defaults than the reply did
+            boolean same = known != null
+                    && known.sent() == value.sent()
+                    && (known.result() == value.result()
+                            || (known.version() == value.version()
+                                    && BuiltInKinds.known(target.kind()).isPresent()));
+            if (same) {
+                results.put(key, value);
+            }
+            return same;
         }
     }
 
     private static Value value(Part part, JsonObject sent, JsonObject object) {
         return new Value(
-                Fingerprint.of(sent), part == Part.STATUS ? status(object) : Fingerprint.withoutStatus(object));
+                Fingerprint.of(sent),
+                part == Part.STATUS ? status(object) : Fingerprint.withoutStatus(object),
+                Fingerprint.of(Json.array(List.of(Json.uid(object), Json.resourceVersion(object)))));
     }
 
     private static long status(JsonObject object) {

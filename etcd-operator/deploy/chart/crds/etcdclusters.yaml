@@ -812,14 +812,12 @@ spec:
                     maxLength: 253
                   optional:
                     type: boolean
-                    description: "Whether the cluster starts empty if there is no snapshot of it at all. It never does so if the store cannot be read. Default: false."
+                    description: "Whether the cluster starts empty if there is no snapshot of it at all. It never does so if the store cannot be read. Not with snapshot or file. Default: false."
                 x-kubernetes-validations:
                 - rule: "has(self.store) != has(self.volume)"
                   message: "set either store or volume: where the snapshot is"
                 - rule: "!has(self.snapshot) || !has(self.file)"
                   message: "set either snapshot or file, not both"
-                - rule: "!has(self.optional) || !self.optional || (!has(self.snapshot) && !has(self.file))"
-                  message: "optional is for the newest snapshot: remove it, or snapshot and file"
                 description: "The snapshot with whose data the cluster starts. It is only read when the cluster is created: once it has started, changes have no effect. Default: the cluster starts empty."
               tls:
                 type: object

@@ -55,9 +55,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     }
 
     private ChaosScenario<TestCluster> backedUp() {
-        return BackupScenario.of(role)
-                .withoutNeighbour(
-                        Neighbour.REFUSAL, "a single backup uses up its tries while its cluster cannot start");
+        return BackupScenario.of(role);
     }
 
     /** What a snapshot has depends on when it is taken. */

@@ -66,6 +66,10 @@ public record SeedRestore(
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
     public static Optional<String> problem(RestoreSource source, String version) {
+        // not a rule of the CRD, because an upgrade that adds a rule counts as breaking
+        if (Boolean.TRUE.equals(source.optional()) && (source.snapshot() != null || source.file() != null)) {
+            return Optional.of("spec.restoreFrom.optional is for the newest snapshot: remove it, or snapshot and file");
+        }
         return problem("spec.restoreFrom.", source).or(() -> problem(version));
     }
 

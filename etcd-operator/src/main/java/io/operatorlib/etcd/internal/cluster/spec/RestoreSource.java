@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** The snapshot with whose data a new cluster starts. */
 @Rule(value = "has(self.store) != has(self.volume)", message = "set either store or volume: where the snapshot is")
 @Rule(value = "!has(self.snapshot) || !has(self.file)", message = "set either snapshot or file, not both")
-@Rule(
-        value = "!has(self.optional) || !self.optional || (!has(self.snapshot) && !has(self.file))",
-        message = "optional is for the newest snapshot: remove it, or snapshot and file")
 public record RestoreSource(
         @Description("The object store with the snapshot, as in the EtcdBackup. Set either this or volume.") @Nullable
         StoreSpec store,
@@ -51,7 +48,7 @@ public record RestoreSource(
 
         @Description(
                 "Whether the cluster starts empty if there is no snapshot of it at all. It never does so if the store"
-                        + " cannot be read. Default: false.")
+                        + " cannot be read. Not with snapshot or file. Default: false.")
         @Nullable
         Boolean optional) {
 

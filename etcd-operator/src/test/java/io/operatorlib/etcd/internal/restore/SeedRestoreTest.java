@@ -1,0 +1,22 @@
+package io.operatorlib.etcd.internal.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.internal.json.Codec;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SeedRestoreTest {
+    private static Optional<String> problem(String more) {
+        String json = "{\"volume\":{\"claimName\":\"backups\"},\"optional\":true" + more + "}";
+        return SeedRestore.problem(Codec.SHARED.decode(RestoreSource.class, json), "3.6.16");
+    }
+
+    @Test
+    void onlyTheNewestSnapshotCanBeOptional() {
+        assertThat(problem("")).isEmpty();
+        assertThat(problem(",\"snapshot\":\"a.db\"").orElseThrow()).startsWith("spec.restoreFrom.optional");
+        assertThat(problem(",\"file\":\"a.db\"").orElseThrow()).startsWith("spec.restoreFrom.optional");
+    }
+}

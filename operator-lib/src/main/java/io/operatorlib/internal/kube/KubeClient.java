@@ -58,6 +58,22 @@ public final class KubeClient {
         this.writable = writable;
     }
 
+    /** A client whose writes the server checks and answers, but does not store. */
+    public KubeClient dryRun() {
+        var dry = new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                return api.send(request.with("dryRun", "All"));
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        };
+        return new KubeClient(dry, discovery, writable);
+    }
+
     /** The kind with the plural and the scope at which the API server serves it; as given where it does not. */
     public KindRef located(KindRef kind) {
         return discovery.map(by -> by.locate(kind)).orElse(kind);

@@ -1,5 +1,12 @@
 package io.operatorlib.enginetests.plans;
 
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.Default;
+import io.operatorlib.Kind;
+import io.operatorlib.crd.MinItems;
+import org.jspecify.annotations.Nullable;
+import io.operatorlib.Operator;
+
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.APPS;
 import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
@@ -144,6 +151,30 @@ interface FieldCases {
         shop().declare("a", "");
         assertThat(shop().said("a", "Reconciled")).startsWith("True");
         assertThat(shop().get(APPS, "child").get("spec")).isEqualTo(new JsonObject());
+    }
+
+    record TheirWall(@Default("[\"all\"]") List<String> allow, @Nullable @MinItems(1) List<String> hosts) {}
+
+    record OurWall(List<String> allow, List<String> hosts) {}
+
+    @Test
+    default void anEmptyListIsSentWhereTheCrdOfAnotherOperatorHasADefault() {
+        var theirs = Kind.of("plans.example.com", "v1", "Wall", TheirWall.class, Void.class);
+        var ours = Kind.of("plans.example.com", "v1", "Wall", OurWall.class, Void.class);
+        var controller = Controller.of(APP).owns(ours).reconcile(seen -> {
+            List<String> items = text(seen).isEmpty() ? List.of() : List.of(text(seen));
+            var wall = ours.object(seen.ownedMeta(seen.meta().name()), new OurWall(items, items));
+            return seen.meta().name().equals("created") && seen.owned(ours).isEmpty()
+                    ? Plan.of(Status.of("")).create(wall)
+                    : Plan.of(Status.of("")).apply(wall);
+        });
+        shop().start(Operator.named("apps").crd(Crd.hub(APP)).crd(Crd.hub(theirs)).controller(controller));
+        shop().declare("emptied", "a");
+        for (String name : List.of("emptied", "applied", "created")) {
+            shop().declare(name, "");
+            assertThat(shop().get(KindRef.of(ours), name).get("spec")).as(name).isEqualTo(json("{'allow':[]}"));
+        }
+        assertThat(shop().writes("/walls")).as("one dry run, and one create").isEqualTo(2);
     }
 
     @Test

@@ -85,7 +85,10 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         JsonObject json = ObjectCodec.encode(codec, object);
         ObjectRef target = target(object, json);
         Owners.checkScope(target, json, resource);
-        return like(object, send(() -> writer.create(attempt, target, json)));
+        return like(object, send(() -> {
+writer.complete(attempt, object, target, json, Optional.empty());
+return writer.create(attempt, target, json);
+}));
     }
 
     @Override

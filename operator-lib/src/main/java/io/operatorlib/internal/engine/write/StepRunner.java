@@ -136,10 +136,10 @@ public final class StepRunner<S, T> {
      */
     boolean run(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) throws Exception {
         if (step instanceof Step.Create create) {
-            return create(attempt, desired(create.object(), from), from);
+            return create(attempt, create.object(), from);
         }
         if (step instanceof Step.Apply apply) {
-            return apply(attempt, desired(apply.object(), from), from);
+            return apply(attempt, apply.object(), from);
         }
         if (step instanceof Step.Patch patch) {
             return patch(attempt, patch.target(), patch.patch(), false, from);
@@ -165,11 +165,13 @@ public final class StepRunner<S, T> {
         return DesiredObject.of(writer.client().located(kind), ObjectCodec.encode(codec, object), from.meta());
     }
 
-    private boolean create(ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from) {
+    private boolean create(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
+        DesiredObject desired = desired(object, from);
         if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
             return false;
         }
         try {
+            writer.complete(attempt, object, desired.target(), desired.json(), Optional.empty());
             writer.create(attempt, desired.target(), desired.json());
         } catch (ApiException e) {
             throw e.alreadyExists() ? taken(attempt, desired.target(), from, e) : served(desired.target(), e);
@@ -201,9 +203,11 @@ public final class StepRunner<S, T> {
                 .orElse(e);
     }
 
-    private boolean apply(ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from) {
+    private boolean apply(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
+        DesiredObject desired = desired(object, from);
         try {
             Optional<JsonObject> live = live(attempt, desired.target());
+            writer.complete(attempt, object, desired.target(), desired.json(), live);
             if (live.isPresent()) {
                 // while the resource is deleted with --cascade=orphan, its children lose their references for good
                 boolean adopts = ours(desired.json(), from) && !ours(live.get(), from);

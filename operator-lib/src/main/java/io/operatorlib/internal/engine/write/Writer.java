@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine.write;
 
+import io.operatorlib.internal.json.Codec;
+import io.kubernetes.client.common.KubernetesObject;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -29,6 +32,7 @@ public final class Writer {
     private final PendingWrites pendingWrites;
     private final RepeatedWrites repeatedWrites;
     private final NoOpWriteCache noOpWrites = new NoOpWriteCache(); // of this controller, as others apply other fields
+    private final OmittedEmpties empties = new OmittedEmpties(Codec.SHARED);
     private final FieldManagers managers;
     private final String applier;
     private final String manager;
@@ -65,6 +69,18 @@ public final class Writer {
 
     FieldManagers managers() {
         return managers;
+    }
+
+    /**
+     * Puts back the empty values that a create or an apply has to send: see {@link OmittedEmpties}.
+     *
+     * @param live the stored object; empty if there is none
+     */
+    void complete(ReconcileAttempt attempt, KubernetesObject object, ObjectRef target, JsonObject json, Optional<JsonObject> live) {
+        empties.restore(object, target.kind(), json, live, sent -> {
+            attempt.checkMayWrite();
+            return client.dryRun().create(target.kind(), target.key().namespace(), sent, manager);
+        });
     }
 
     JsonObject create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {

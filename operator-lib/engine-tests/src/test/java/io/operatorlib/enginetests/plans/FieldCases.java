@@ -1,12 +1,5 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.Default;
-import io.operatorlib.Kind;
-import io.operatorlib.crd.MinItems;
-import org.jspecify.annotations.Nullable;
-import io.operatorlib.Operator;
-
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.APPS;
 import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
@@ -26,10 +19,15 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.UntypedKind;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.Default;
+import io.operatorlib.crd.MinItems;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -37,6 +35,7 @@ import io.operatorlib.internal.kube.KindRef;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What an apply removes and keeps, where the generated plans have no such history. */
@@ -153,7 +152,9 @@ interface FieldCases {
         assertThat(shop().get(APPS, "child").get("spec")).isEqualTo(new JsonObject());
     }
 
-    record TheirWall(@Default("[\"all\"]") List<String> allow, @Nullable @MinItems(1) List<String> hosts) {}
+    record TheirWall(
+            @Default("[\"all\"]") List<String> allow,
+            @Nullable @MinItems(1) List<String> hosts) {}
 
     record OurWall(List<String> allow, List<String> hosts) {}
 
@@ -168,7 +169,10 @@ interface FieldCases {
                     ? Plan.of(Status.of("")).create(wall)
                     : Plan.of(Status.of("")).apply(wall);
         });
-        shop().start(Operator.named("apps").crd(Crd.hub(APP)).crd(Crd.hub(theirs)).controller(controller));
+        shop().start(Operator.named("apps")
+                .crd(Crd.hub(APP))
+                .crd(Crd.hub(theirs))
+                .controller(controller));
         shop().declare("emptied", "a");
         for (String name : List.of("emptied", "applied", "created")) {
             shop().declare(name, "");

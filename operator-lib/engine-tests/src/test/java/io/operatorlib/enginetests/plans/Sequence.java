@@ -32,7 +32,7 @@ record Sequence(long seed, ChildKind kind, boolean untyped, boolean created, boo
 
     static Sequence of(long seed) {
         var random = new SplittableRandom(seed);
-        ChildKind kind = ChildKind.values()[(int) (seed % ChildKind.values().length)];
+        ChildKind kind = List.of(ChildKind.values()).get((int) (seed % ChildKind.values().length));
         boolean shared = random.nextInt(3) == 0;
         var choices = new Choices(random.split(), !shared);
         var steps = new ArrayList<Step>();

@@ -1,27 +1,26 @@
 package io.operatorlib.internal.engine.write;
 
-import io.operatorlib.internal.json.Json;
-import java.util.Set;
-
-import io.operatorlib.internal.kube.ApiException;
-import java.util.ArrayList;
-import io.operatorlib.internal.kube.BuiltInKinds;
-import io.operatorlib.internal.json.Codec;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import io.operatorlib.CustomObject;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.kube.KindRef;
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.CustomObject;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the empty lists and maps of a record back into a custom resource where its CRD would fill in a default. The codec leaves
@@ -48,7 +47,11 @@ final class OmittedEmpties {
      */
     private record Omitted(List<Object> path, JsonObject parent, String name, JsonElement empty) {
         String field(KindRef kind) {
-            return kind + path.stream().map(step -> step instanceof Integer ? "[]" : "." + step).collect(Collectors.joining()) + "." + name;
+            return kind
+                    + path.stream()
+                            .map(step -> step instanceof Integer ? "[]" : "." + step)
+                            .collect(Collectors.joining())
+                    + "." + name;
         }
 
         /** The object that has this value in another form of the resource; null if there is none. */
@@ -76,12 +79,22 @@ final class OmittedEmpties {
      * @param live the stored object; empty if there is none
      * @param dryRun creates an object as a dry run, and returns the result
      */
-    void restore(KubernetesObject object, KindRef kind, JsonObject json, Optional<JsonObject> live, UnaryOperator<JsonObject> dryRun) {
-        if (!(object instanceof CustomObject<?, ?> custom) || BuiltInKinds.known(kind).isPresent()) {
+    void restore(
+            KubernetesObject object,
+            KindRef kind,
+            JsonObject json,
+            Optional<JsonObject> live,
+            UnaryOperator<JsonObject> dryRun) {
+        if (!(object instanceof CustomObject<?, ?> custom)
+                || BuiltInKinds.known(kind).isPresent()) {
             return;
         }
         var omitted = new ArrayList<Omitted>();
-        find(List.of("spec"), json.get("spec"), codec.encodePatch(Map.of("spec", custom.spec())).get("spec"), omitted);
+        find(
+                List.of("spec"),
+                json.get("spec"),
+                codec.encodePatch(Map.of("spec", custom.spec())).get("spec"),
+                omitted);
         var needed = new ArrayList<Omitted>();
         var doubtful = new ArrayList<Omitted>();
         for (Omitted value : omitted) {
@@ -121,7 +134,8 @@ final class OmittedEmpties {
             }
             // the CRD may require some of them
             return doubtful.stream()
-                    .filter(value -> e.causes().stream().anyMatch(cause -> cause.field().endsWith("." + value.name())))
+                    .filter(value ->
+                            e.causes().stream().anyMatch(cause -> cause.field().endsWith("." + value.name())))
                     .toList();
         }
         var found = new ArrayList<Omitted>();

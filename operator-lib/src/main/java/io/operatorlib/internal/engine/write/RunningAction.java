@@ -86,9 +86,9 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         ObjectRef target = target(object, json);
         Owners.checkScope(target, json, resource);
         return like(object, send(() -> {
-writer.complete(attempt, object, target, json, Optional.empty());
-return writer.create(attempt, target, json);
-}));
+            writer.complete(attempt, object, target, json, Optional.empty());
+            return writer.create(attempt, target, json);
+        }));
     }
 
     @Override

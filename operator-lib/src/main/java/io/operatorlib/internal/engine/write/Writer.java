@@ -1,14 +1,13 @@
 package io.operatorlib.internal.engine.write;
 
-import io.operatorlib.internal.json.Codec;
-import io.kubernetes.client.common.KubernetesObject;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -76,7 +75,12 @@ public final class Writer {
      *
      * @param live the stored object; empty if there is none
      */
-    void complete(ReconcileAttempt attempt, KubernetesObject object, ObjectRef target, JsonObject json, Optional<JsonObject> live) {
+    void complete(
+            ReconcileAttempt attempt,
+            KubernetesObject object,
+            ObjectRef target,
+            JsonObject json,
+            Optional<JsonObject> live) {
         empties.restore(object, target.kind(), json, live, sent -> {
             attempt.checkMayWrite();
             return client.dryRun().create(target.kind(), target.key().namespace(), sent, manager);

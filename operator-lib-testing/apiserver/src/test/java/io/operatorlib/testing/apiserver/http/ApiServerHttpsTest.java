@@ -263,7 +263,7 @@ class ApiServerHttpsTest {
                 "POST",
                 "/api/v1/namespaces/default/configmaps",
                 "application/yaml",
-                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n",
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: yaml}\n",
                 "")) {
             assertThat(response.code()).isEqualTo(201);
         }

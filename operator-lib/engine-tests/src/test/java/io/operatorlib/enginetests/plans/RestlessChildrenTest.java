@@ -112,7 +112,7 @@ class RestlessChildrenTest {
         }));
         shop.declare("a", "");
         for (int step = 1; step <= 30; step++) {
-            long next = step + 1;
+            long next = step + 1L;
             shop.beforeWrite("deployments/a", () -> observe(next));
             observe(step);
             shop.pass(STEP.multipliedBy(2));

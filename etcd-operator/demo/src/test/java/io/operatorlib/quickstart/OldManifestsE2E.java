@@ -121,13 +121,18 @@ class OldManifestsE2E {
     }
 
     private static void awaitBlocked(Kubectl kubectl, String plural, String name, String reason, String... words) {
+        awaitReady(kubectl, plural, name, "False", reason, words);
+    }
+
+    private static void awaitReady(
+            Kubectl kubectl, String plural, String name, String status, String reason, String... words) {
         Await.until(
-                name + " is blocked: " + reason,
+                name + " has Ready=" + status + ": " + reason,
                 () -> condition(kubectl, plural + NEW, name, "Ready")
                         .filter(ready -> Json.text(ready, "reason").equals(reason))
+                        .filter(ready -> Json.text(ready, "status").equals(status))
                         .isPresent());
         var ready = condition(kubectl, plural + NEW, name, "Ready").orElseThrow();
-        assertThat(Json.text(ready, "status")).isEqualTo("False");
         assertThat(Json.text(ready, "message")).contains(words);
     }
 
@@ -142,7 +147,7 @@ class OldManifestsE2E {
         awaitBlocked(kubectl, "etcdclusters.", "no-size", "SpecInvalid", "spec.size is missing: set the number");
         awaitBlocked(kubectl, "etcdclusters.", "size-0", "SpecInvalid", "spec.size is missing: set the number");
         awaitBlocked(kubectl, "etcdclusters.", "three-members", "SpecInvalid", "3.2.13", "from 3.4.0 on");
-        awaitBlocked(kubectl, "etcdbackups.", "backup-periodic", "Scheduled", "the first snapshot");
+        awaitReady(kubectl, "etcdbackups.", "backup-periodic", "True", "Scheduled", "the next snapshot");
         awaitBlocked(kubectl, "etcdrestores.", "restore-abs", "SpecInvalid", "spec.store.type is ABS");
         assertThat(kubectl.run("kubectl get pods -l etcd_cluster=tls -o name").text())
                 .isEmpty();

@@ -138,6 +138,12 @@ final class WorkloadRules {
             checks.add(Causes.invalidAs(
                     "spec.updateStrategy", GoStructs.strategy(strategy), "must be 'RollingUpdate' or 'OnDelete'"));
         }
+        if (Json.string(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
+            checks.invalid(
+                    SPEC.child("updateStrategy", "rollingUpdate"),
+                    strategy.get("rollingUpdate"),
+                    "only allowed for updateStrategy 'RollingUpdate'");
+        }
         List<JsonObject> claims = Json.objects(spec, "volumeClaimTemplates");
         for (int i = 0; i < claims.size(); i++) {
             StorageRules.claim(

@@ -64,7 +64,10 @@ final class RolloutChecks {
             model.violation(
                     "R1: " + request.name() + " was taken down before these had come back: " + changed.keySet());
         }
-        boolean others = !model.running(running -> running != process.get() && serves(running))
+        // a member of the cluster that a restore has just replaced may still run, and cannot take over
+        var voters = process.get().applied();
+        boolean others = !model.running(
+                        running -> running != process.get() && serves(running) && voters.votes(running.id()))
                 .isEmpty();
         // a member that stands still takes itself for the leader after the others have elected a new one
         if (others && model.canRead(process.get()) && model.leadsFor(process.get(), SETTLED)) {

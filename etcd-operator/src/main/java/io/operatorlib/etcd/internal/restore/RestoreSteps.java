@@ -62,6 +62,16 @@ public final class RestoreSteps {
     /** How long a member that is not in trouble may take after {@link RestoreRequest#PATIENCE}: the limit of a fetch. */
     private static final Duration LONGEST_ATTEMPT = Duration.ofHours(1);
 
+    /** The end of a restore that has no other trouble. */
+    private static final ProgramResult.Failed LATE =
+            new ProgramResult.Failed(RestoreReconciler.EXPIRED, "the restore has not succeeded in time");
+
+    /** Covers a clock that is set to the local time of a nearby zone. */
+    private static final Duration LARGEST_CLOCK_ERROR = Duration.ofHours(3);
+
+    /** No event tells that a clock was corrected. */
+    private static final Duration LOOK_AT_THE_CLOCK = Duration.ofMinutes(1);
+
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final Optional<String> operatorImage;
@@ -230,6 +240,9 @@ public final class RestoreSteps {
                 .findFirst();
         var plan = Plan.<ClusterStatus>withoutStatus();
         var refusal = refusal(restoration, request.get(), pod.map(RestoreAttempt::new));
+        if (refusal.filter(why -> restsOnTheClockAlone(why, request.get())).isPresent()) {
+            return next.withPlan(next.plan().and(plan.requeueAfter(LOOK_AT_THE_CLOCK)));
+        }
         if (refusal.isPresent()) {
             return first(request.get()
                     .refused(plan, refusal.get())
@@ -273,10 +286,15 @@ public final class RestoreSteps {
                 && seen.now().isBefore(request.expiresAt().plus(LONGEST_ATTEMPT));
         return works
                 ? Optional.empty()
-                : Optional.of(new ProgramResult.Failed(
-                        RestoreReconciler.EXPIRED,
-                        "the restore has not succeeded in time"
-                                + trouble.map(": "::concat).orElse("")));
+                : Optional.of(trouble.map(why -> new ProgramResult.Failed(LATE.reason(), LATE.message() + ": " + why))
+                        .orElse(LATE));
+    }
+
+    /** Such a restore stands still before it ends for good, so that it goes on if the clock was only wrong for a while. */
+    private boolean restsOnTheClockAlone(ProgramResult.Failed refusal, RestoreRequest request) {
+        return refusal.equals(LATE)
+                && !(seen.lastOutcome() instanceof Outcome.Failed failed && failed.refused())
+                && seen.now().isBefore(request.expiresAt().plus(LARGEST_CLOCK_ERROR));
     }
 
     private RestoredMember check(Restoration restoration, PodView pod) {

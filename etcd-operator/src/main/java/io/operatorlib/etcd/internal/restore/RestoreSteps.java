@@ -159,13 +159,17 @@ public final class RestoreSteps {
         }
         boolean valid = SeedRestore.problem(seen.spec().version()).isEmpty()
                 && SpecCheck.settingsProblem(seen.spec()).isEmpty();
-        var request = requests().stream()
+        var open = requests().stream()
                 .filter(any -> any.done().isEmpty() && any.refusal().isEmpty() && !Restoration.isFinished(map, any))
-                .filter(any -> seen.now().isBefore(any.expiresAt())
-                        && any.spec().problem().isEmpty())
+                .filter(any -> any.spec().problem().isEmpty())
+                .toList();
+        var request = open.stream()
+                .filter(any -> seen.now().isBefore(any.expiresAt()))
                 .findFirst();
         if (request.isEmpty()) {
-            return next.reason() == Reason.ALL_SERVING ? first(Undo.expired(leftovers, seen)) : next;
+            var steps = next.reason() == Reason.ALL_SERVING ? first(Undo.expired(leftovers, seen)) : next;
+            boolean perhapsInTime = open.stream().anyMatch(this::withinClockError);
+            return perhapsInTime ? lookingAtTheClock(steps) : steps;
         }
         boolean certified =
                 seen.spec().tls() == null || ClusterTls.of(seen).trust().isPresent();
@@ -241,7 +245,7 @@ public final class RestoreSteps {
         var plan = Plan.<ClusterStatus>withoutStatus();
         var refusal = refusal(restoration, request.get(), pod.map(RestoreAttempt::new));
         if (refusal.filter(why -> restsOnTheClockAlone(why, request.get())).isPresent()) {
-            return next.withPlan(next.plan().and(plan.requeueAfter(LOOK_AT_THE_CLOCK)));
+            return lookingAtTheClock(next);
         }
         if (refusal.isPresent()) {
             return first(request.get()
@@ -294,7 +298,16 @@ public final class RestoreSteps {
     private boolean restsOnTheClockAlone(ProgramResult.Failed refusal, RestoreRequest request) {
         return refusal.equals(LATE)
                 && !(seen.lastOutcome() instanceof Outcome.Failed failed && failed.refused())
-                && seen.now().isBefore(request.expiresAt().plus(LARGEST_CLOCK_ERROR));
+                && withinClockError(request);
+    }
+
+    private boolean withinClockError(RestoreRequest request) {
+        return seen.now().isBefore(request.expiresAt().plus(LARGEST_CLOCK_ERROR));
+    }
+
+    private static NextSteps lookingAtTheClock(NextSteps steps) {
+        var later = Plan.<ClusterStatus>withoutStatus().requeueAfter(LOOK_AT_THE_CLOCK);
+        return steps.withPlan(steps.plan().and(later));
     }
 
     private RestoredMember check(Restoration restoration, PodView pod) {

@@ -28,7 +28,7 @@ public final class TestReports {
             "(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ChaosTest|ArchTest)\\b"
                     + "|^[a-z ]*class \\w+ extends \\w+Contract\\b");
 
-    private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?abstract class ");
+    private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?(abstract class|interface) ");
     private static final Pattern USES_SAMPLES =
             Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(");
 

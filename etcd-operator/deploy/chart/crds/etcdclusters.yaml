@@ -1095,6 +1095,85 @@ spec:
                     maximum: 2147483647
                     description: "Number of members that node drains may evict at the same time. It must leave a quorum, but a cluster of one or two members on volumes may have 1, and is then down during a drain. While members are changed, none is evicted. Default: as many as leave a quorum."
                 description: "How many members node drains may evict. Default: as many as leave a quorum, so none of a cluster of one or two members."
+              maintenance:
+                type: object
+                properties:
+                  defragmentation:
+                    type: object
+                    properties:
+                      automatic:
+                        type: boolean
+                        description: "Whether the operator defragments members without a request. If false, it does not even do so to clear the alarm NOSPACE. Default: true."
+                      minimumGain:
+                        type: string
+                        description: "Free space in a member's database from which it is defragmented, for example 500Mi. Default: a third of the database, and at least 100Mi. Near the quota, a tenth of the quota is enough."
+                        maxLength: 32
+                        pattern: "^$|^[0-9]+([.][0-9]+)?([KMGTP]i|[kMGTP])?$"
+                      window:
+                        type: object
+                        properties:
+                          start:
+                            type: string
+                            description: "Time of day at which the window opens, for example 22:30."
+                            pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
+                          end:
+                            type: string
+                            description: "Time of day at which it closes. If that is not after start, it is on the next day."
+                            pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
+                          days:
+                            type: array
+                            items:
+                              type: string
+                              enum:
+                              - Monday
+                              - Tuesday
+                              - Wednesday
+                              - Thursday
+                              - Friday
+                              - Saturday
+                              - Sunday
+                            description: "Days on which it opens. Default: every day."
+                            maxItems: 7
+                          timeZone:
+                            type: string
+                            description: "Time zone of start and end, for example Europe/Berlin. Default: Etc/UTC."
+                            maxLength: 64
+                        required:
+                        - start
+                        - end
+                        description: "The time in which a defragmentation may begin. Requests and the alarm NOSPACE do not wait for it. Default: any time."
+                    description: "When members give the free space in their databases back."
+                  compactWhenFull:
+                    type: boolean
+                    description: "If true, the operator deletes all history when the alarm NOSPACE cannot be cleared otherwise. The present value of every key stays. Default: false."
+                  requests:
+                    type: object
+                    properties:
+                      defragmentAt:
+                        type: string
+                        description: "Defragments all members, one at a time, once this time has come, for example 2030-12-24T02:30:00Z. For another request, set a later time. A time before the creation of the EtcdCluster has no effect."
+                        maxLength: 40
+                        pattern: "^$|^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$"
+                      restartAt:
+                        type: string
+                        description: "Gives all members new pods, one at a time, once this time has come. Members without volumes are replaced by new ones."
+                        maxLength: 40
+                        pattern: "^$|^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$"
+                      moveLeaderAt:
+                        type: string
+                        description: "Makes another member the leader, once this time has come."
+                        maxLength: 40
+                        pattern: "^$|^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$"
+                      moveLeaderTo:
+                        type: string
+                        description: "Name of the member that becomes the leader at moveLeaderAt. Default: any other member."
+                        maxLength: 63
+                      replaceMember:
+                        type: string
+                        description: "Name of a member that is replaced by a new one, with a new volume. Names are not used again, so this needs no time."
+                        maxLength: 63
+                    description: "Things to do once. A request may stay in the manifest: applying it again has no effect."
+                description: "Routine work on the running cluster: defragmentation, what to do when the quota is reached, and requests. Can be changed at any time, and restarts no member by itself."
             required:
             - version
             x-kubernetes-validations:
@@ -1188,6 +1267,29 @@ spec:
               certificateExpiry:
                 type: string
                 description: "Time at which the first certificate of the cluster expires, unless it is renewed before. Missing without certificates."
+              database:
+                type: object
+                properties:
+                  sizeBytes:
+                    type: integer
+                    format: int64
+                    description: "Size of the largest database file of a member, which counts against the quota. It is updated when it has changed by more than 2 % and 1 MiB."
+                  sizeInUseBytes:
+                    type: integer
+                    format: int64
+                    description: "Size of the keys and their history in the fullest database. A defragmentation frees the rest."
+                  quotaBytes:
+                    type: integer
+                    format: int64
+                    description: "Smallest quota of a member."
+                  alarms:
+                    type: array
+                    items:
+                      type: string
+                    description: "The alarms that are raised: NOSPACE, CORRUPT. Either makes etcd refuse writes."
+                required:
+                - quotaBytes
+                description: "The size of the database, its quota, and the alarms."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

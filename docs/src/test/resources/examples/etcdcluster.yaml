@@ -66,6 +66,18 @@ spec:
     annotations: {external-dns.alpha.kubernetes.io/hostname: etcd.example.com}
     nodePort: 32379
     loadBalancerSourceRanges: [10.0.0.0/8]
+  maintenance:
+    defragmentation:
+      automatic: true
+      minimumGain: 500Mi
+      window: {start: "22:30", end: "04:00", days: [Friday, Saturday], timeZone: Europe/Berlin}
+    compactWhenFull: true
+    requests:
+      defragmentAt: "2030-12-24T02:30:00Z"
+      restartAt: "2030-12-24T03:00:00Z"
+      moveLeaderAt: "2030-12-24T03:30:00Z"
+      moveLeaderTo: on-volumes-x2x4z
+      replaceMember: on-volumes-b7kq9
   userSecret: etcd-root
   upgradeBackup: nightly
   authentication:

@@ -89,6 +89,7 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -107,6 +108,7 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 status.leader(),
                 status.clientService(),
                 members,
+                null,
                 null,
                 null);
     }

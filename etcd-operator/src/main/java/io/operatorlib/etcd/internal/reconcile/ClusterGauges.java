@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -30,6 +31,11 @@ public final class ClusterGauges {
 
     /** In seconds since 1970, as Prometheus' own times. */
     static final String EXPIRY = "etcd.cluster.certificate.expiry.timestamp.seconds";
+
+    static final String DATABASE_SIZE = "etcd.cluster.database.size.bytes";
+    static final String DATABASE_IN_USE = "etcd.cluster.database.size.in.use.bytes";
+    static final String QUOTA = "etcd.cluster.quota.bytes";
+    static final String ALARMS = "etcd.cluster.alarms";
 
     static final List<String> ROLES = List.of("Voter", "Learner", "None", "Unknown");
     static final List<String> HEALTHS = List.of("Serving", "Silent", "Lost", "Unknown");
@@ -65,6 +71,23 @@ public final class ClusterGauges {
         if (status.certificateExpiry() != null) {
             measures.add(Measure.of(
                     EXPIRY, (double) Instant.parse(status.certificateExpiry()).getEpochSecond()));
+        }
+        if (status.database() != null) {
+            measures.addAll(of(status.database()));
+        }
+        return measures;
+    }
+
+    private static List<Measure> of(ClusterStatus.Database database) {
+        var measures = new ArrayList<Measure>();
+        if (database.sizeBytes() != null && database.sizeInUseBytes() != null) {
+            measures.add(Measure.of(DATABASE_SIZE, database.sizeBytes().doubleValue()));
+            measures.add(Measure.of(DATABASE_IN_USE, database.sizeInUseBytes().doubleValue()));
+        }
+        measures.add(Measure.of(QUOTA, (double) database.quotaBytes()));
+        var raised = Objects.requireNonNullElse(database.alarms(), List.<String>of());
+        for (var alarm : Alarms.Type.values()) {
+            measures.add(Measure.of(ALARMS, raised.contains(alarm.name())).tag("alarm", alarm.name()));
         }
         return measures;
     }

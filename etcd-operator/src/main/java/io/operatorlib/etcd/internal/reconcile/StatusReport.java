@@ -95,7 +95,8 @@ final class StatusReport {
                 next.record().isPresent() ? Addresses.clientService(seen.meta()) : null,
                 members(),
                 RolloutReport.of(next).orElse(null),
-                encryption.expiry());
+                encryption.expiry(),
+                null);
     }
 
     private String phase() {

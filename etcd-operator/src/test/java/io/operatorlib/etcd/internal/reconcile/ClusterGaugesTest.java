@@ -19,6 +19,8 @@ import testsupport.Checkout;
 
 /** The gauges of a cluster, and the docs page about them. */
 final class ClusterGaugesTest {
+    private static final ClusterStatus.Database DATABASE = new ClusterStatus.Database(30L, 20L, 40, List.of("NOSPACE"));
+
 
     @Test
     void gaugesShowTheStatusInNumbers() {
@@ -36,7 +38,8 @@ final class ClusterGaugesTest {
                         member("db-c", "Voter", "Silent", "CrashLoopBackOff"),
                         member("db-d", "Learner", "Serving", null)),
                 null,
-                null);
+                null,
+                DATABASE);
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
                 .containsEntry("etcd.cluster.size.desired {}", 3.0)
@@ -47,6 +50,11 @@ final class ClusterGaugesTest {
                 .containsEntry("etcd.cluster.members {health=Serving, role=Learner}", 1.0)
                 .containsEntry("etcd.cluster.members {health=Lost, role=Voter}", 0.0)
                 .containsEntry("etcd.cluster.members.troubled {}", 1.0)
+                .containsEntry("etcd.cluster.database.size.bytes {}", 30.0)
+                .containsEntry("etcd.cluster.database.size.in.use.bytes {}", 20.0)
+                .containsEntry("etcd.cluster.quota.bytes {}", 40.0)
+                .containsEntry("etcd.cluster.alarms {alarm=NOSPACE}", 1.0)
+                .containsEntry("etcd.cluster.alarms {alarm=CORRUPT}", 0.0)
                 .containsEntry("etcd.cluster.leader.known {}", 1.0)
                 .containsEntry("etcd.cluster.phase {phase=Degraded}", 1.0);
     }
@@ -62,7 +70,7 @@ final class ClusterGaugesTest {
     @Test
     void thePageDescribesEveryGauge() throws IOException {
         var page = Files.readString(Checkout.file("docs/etcd-operator/monitoring.md"));
-        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null);
+        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null, DATABASE);
         for (Measure measure : ClusterGauges.of(cluster(status))) {
             assertThat(page).contains("| `" + measure.name().replace('.', '_') + "` |");
             measure.tags().keySet().forEach(tag -> assertThat(page).contains("`" + tag + "`"));

@@ -153,7 +153,12 @@ public record ClusterSpec(
                 "How many members node drains may evict. Default: as many as leave a quorum, so none of a cluster of"
                         + " one or two members.")
         @Nullable
-        DisruptionBudget disruptionBudget) {
+        DisruptionBudget disruptionBudget,
+
+        @Description("Routine work on the running cluster: defragmentation, what to do when the quota is reached, and"
+                + " requests. Can be changed at any time, and restarts no member by itself.")
+        @Nullable
+        MaintenanceSpec maintenance) {
 
     /** The kind with this spec. */
     public static final Kind<ClusterSpec, ClusterStatus> KIND =
@@ -172,6 +177,7 @@ public record ClusterSpec(
         tls = EmptyValues.removed(tls);
         authentication = EmptyValues.removed(authentication);
         clientService = EmptyValues.removed(clientService);
+        maintenance = EmptyValues.removed(maintenance);
     }
 
     /** The encryption, also of a manifest for the CoreOS operator. The schema has the annotations of the accessor. */

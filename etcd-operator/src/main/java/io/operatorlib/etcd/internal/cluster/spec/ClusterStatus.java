@@ -41,7 +41,26 @@ public record ClusterStatus(
         @Description("Time at which the first certificate of the cluster expires, unless it is renewed before. Missing"
                 + " without certificates.")
         @Nullable
-        String certificateExpiry) {
+        String certificateExpiry,
+
+        @Description("The size of the database, its quota, and the alarms.") @Nullable
+        Database database) {
+
+    /** The database of the members. */
+    public record Database(
+            @Description("Size of the largest database file of a member, which counts against the quota. It is updated"
+                    + " when it has changed by more than 2 % and 1 MiB.")
+            @Nullable
+            Long sizeBytes,
+
+            @Description("Size of the keys and their history in the fullest database. A defragmentation frees the rest.")
+            @Nullable
+            Long sizeInUseBytes,
+
+            @Description("Smallest quota of a member.") long quotaBytes,
+
+            @Description("The alarms that are raised: NOSPACE, CORRUPT. Either makes etcd refuse writes.")
+            List<String> alarms) {}
 
     /** The progress of a change that is rolled out to the members one at a time. */
     public record Rollout(

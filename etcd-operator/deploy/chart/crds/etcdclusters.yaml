@@ -1173,6 +1173,22 @@ spec:
                         description: "Name of a member that is replaced by a new one, with a new volume. Names are not used again, so this needs no time."
                         maxLength: 63
                     description: "Things to do once. A request may stay in the manifest: applying it again has no effect."
+                  corruptionCheck:
+                    type: object
+                    properties:
+                      enabled:
+                        type: boolean
+                        description: "Whether the operator compares the members. Default: true."
+                      intervalSeconds:
+                        type: integer
+                        format: int32
+                        minimum: 5
+                        maximum: 2147483647
+                        description: "Seconds between two comparisons. Each reads the whole database of every member. Default: 900."
+                      replace:
+                        type: boolean
+                        description: "Whether a member that differs from a majority is replaced. If false, it is only reported and taken out of the client Service. Default: true."
+                    description: "The regular comparison of the members' data, which finds a corrupt member."
                 description: "Routine work on the running cluster: defragmentation, what to do when the quota is reached, and requests. Can be changed at any time, and restarts no member by itself."
             required:
             - version
@@ -1290,6 +1306,11 @@ spec:
                 required:
                 - quotaBytes
                 description: "The size of the database, its quota, and the alarms."
+              corruptMembers:
+                type: array
+                items:
+                  type: string
+                description: "Names of the members whose data differs from that of a majority, or of all that were compared if there is no majority. Missing if no difference is known."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

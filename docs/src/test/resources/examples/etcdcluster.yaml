@@ -72,6 +72,7 @@ spec:
       minimumGain: 500Mi
       window: {start: "22:30", end: "04:00", days: [Friday, Saturday], timeZone: Europe/Berlin}
     compactWhenFull: true
+    corruptionCheck: {enabled: true, intervalSeconds: 3600, replace: true}
     requests:
       defragmentAt: "2030-12-24T02:30:00Z"
       restartAt: "2030-12-24T03:00:00Z"

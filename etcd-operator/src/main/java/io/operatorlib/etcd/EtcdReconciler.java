@@ -110,6 +110,7 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 members,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -27,6 +27,7 @@ public final class ClusterGauges {
     static final String LEADER = "etcd.cluster.leader.known";
     static final String TROUBLED = "etcd.cluster.members.troubled";
     static final String PHASE = "etcd.cluster.phase";
+    static final String CORRUPT = "etcd.cluster.members.corrupt";
     static final String OUTDATED = "etcd.cluster.members.outdated";
 
     /** In seconds since 1970, as Prometheus' own times. */
@@ -63,6 +64,8 @@ public final class ClusterGauges {
             }
         }
         measures.add(count(TROUBLED, status, member -> member.message() != null));
+        var corrupt = Objects.requireNonNullElse(status.corruptMembers(), List.of());
+        measures.add(Measure.of(CORRUPT, corrupt.size()));
         var rollout = status.rollout();
         int voters = Objects.requireNonNullElse(status.voters(), 0);
         measures.add(Measure.of(OUTDATED, rollout == null ? 0 : voters - rollout.updated()));

@@ -96,6 +96,7 @@ final class StatusReport {
                 members(),
                 RolloutReport.of(next).orElse(null),
                 encryption.expiry(),
+                null,
                 null);
     }
 

@@ -39,7 +39,8 @@ final class ClusterGaugesTest {
                         member("db-d", "Learner", "Serving", null)),
                 null,
                 null,
-                DATABASE);
+                DATABASE,
+                List.of("db-a"));
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
                 .containsEntry("etcd.cluster.size.desired {}", 3.0)
@@ -52,6 +53,7 @@ final class ClusterGaugesTest {
                 .containsEntry("etcd.cluster.members.troubled {}", 1.0)
                 .containsEntry("etcd.cluster.database.size.bytes {}", 30.0)
                 .containsEntry("etcd.cluster.database.size.in.use.bytes {}", 20.0)
+                .containsEntry("etcd.cluster.members.corrupt {}", 1.0)
                 .containsEntry("etcd.cluster.quota.bytes {}", 40.0)
                 .containsEntry("etcd.cluster.alarms {alarm=NOSPACE}", 1.0)
                 .containsEntry("etcd.cluster.alarms {alarm=CORRUPT}", 0.0)
@@ -70,7 +72,7 @@ final class ClusterGaugesTest {
     @Test
     void thePageDescribesEveryGauge() throws IOException {
         var page = Files.readString(Checkout.file("docs/etcd-operator/monitoring.md"));
-        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null, DATABASE);
+        var status = new ClusterStatus("Running", 0, 0, null, null, null, null, List.of(), null, null, DATABASE, null);
         for (Measure measure : ClusterGauges.of(cluster(status))) {
             assertThat(page).contains("| `" + measure.name().replace('.', '_') + "` |");
             measure.tags().keySet().forEach(tag -> assertThat(page).contains("`" + tag + "`"));

@@ -44,7 +44,12 @@ public record ClusterStatus(
         String certificateExpiry,
 
         @Description("The size of the database, its quota, and the alarms.") @Nullable
-        Database database) {
+        Database database,
+
+        @Description("Names of the members whose data differs from that of a majority, or of all that were compared if"
+                + " there is no majority. Missing if no difference is known.")
+        @Nullable
+        List<String> corruptMembers) {
 
     /** The database of the members. */
     public record Database(

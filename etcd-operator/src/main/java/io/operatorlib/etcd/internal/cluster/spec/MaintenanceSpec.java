@@ -20,10 +20,13 @@ public record MaintenanceSpec(
 
         @Description("Things to do once. A request may stay in the manifest: applying it again has no effect.")
         @Nullable
-        Requests requests) {
+        Requests requests,
+
+        @Description("The regular comparison of the members' data, which finds a corrupt member.") @Nullable
+        CorruptionCheck corruptionCheck) {
 
     /** The defaults. */
-    public static final MaintenanceSpec NONE = new MaintenanceSpec(null, null, null);
+    public static final MaintenanceSpec NONE = new MaintenanceSpec(null, null, null, null);
 
     private static final String TIME = EmptyValues.OR_PATTERN
             + "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$";

@@ -1,5 +1,7 @@
 package io.operatorlib;
 
+import io.operatorlib.internal.engine.observe.NamedObjects;
+
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * Controller.of(SITE)
  *         .owns(V1Deployment.class)
- *         .watches(V1ConfigMap.class, (site, map) -> site.spec().files().equals(map.getMetadata().getName()))
+ *         .references(V1ConfigMap.class, site -> Set.of(new ResourceKey(site.meta().namespace(), site.spec().files())))
  *         .reconcile(SiteOperator::reconcile)
  * }</pre>
  *
@@ -162,6 +164,35 @@ public record Controller<S, T>(
     }
 
     /**
+     * Lets the reconciler see the objects of a type that the resource names, also in other namespaces, and reconciles it when
+     * one of them is created, changed or deleted. The reconciler gets those that exist from {@link Observed#watched}. The operator
+     * keeps no content of objects that no resource names.
+     *
+     * <pre>{@code
+     * controller.references(
+     *         V1Secret.class, site -> Set.of(new ResourceKey(site.meta().namespace(), site.spec().tlsSecret())))
+     * }</pre>
+     *
+     * @param names a pure function; the key of a cluster-scoped object has an empty namespace
+     */
+    public <C extends KubernetesObject> Controller<S, T> references(
+            Class<C> type, Function<Resource<S, T>, Set<ResourceKey>> names) {
+        return references(Selection.of(type), names);
+    }
+
+    /** As {@link #references(Class, Function)}, for any kind. It may be installed later, or removed. */
+    public <C extends KubernetesObject> Controller<S, T> references(
+            ObjectKind<C> type, Function<Resource<S, T>, Set<ResourceKey>> names) {
+        return references(Selection.of(type), names);
+    }
+
+    /** As {@link #references(Class, Function)}, of the selected objects. One that is not selected counts as missing. */
+    public <C extends KubernetesObject, V> Controller<S, T> references(
+            Selection<C, V> selection, Function<Resource<S, T>, Set<ResourceKey>> names) {
+        return watches(selection, new NamedObjects.Names<S, T, V>(names));
+    }
+
+    /**
      * Lets the reconciler see the objects of a type that say by themselves which resources they concern, wherever
      * those are, and reconciles those resources when one of the objects changes.
      */
@@ -183,7 +214,8 @@ public record Controller<S, T>(
 
     /**
      * Lets the reconciler see the objects of a type that concern the resource by a test, and reconciles it when one of
-     * them changes. Each change of such an object puts the test to all resources.
+     * them changes. The test must be pure. Each change of an object puts it to all resources, and each change of a resource to
+     * all objects; for objects that a resource names, {@link #references(Class, Function)} is cheaper.
      */
     public <C extends KubernetesObject> Controller<S, T> watches(
             Class<C> type, BiPredicate<Resource<S, T>, C> concerns) {

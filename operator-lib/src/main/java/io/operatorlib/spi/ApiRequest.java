@@ -11,7 +11,8 @@ import java.util.TreeMap;
  * @param method the HTTP method
  * @param path the decoded path, for example {@code /api/v1/namespaces/default/pods/web}
  * @param query the decoded query parameters, in the order of their names
- * @param contentType the body's media type; empty if there is no body
+ * @param contentType the body's media type; empty if there is no body. In a GET it may name the preferred form of the
+ *     reply, for the header {@code Accept}; a {@link KubeApi} is free to ignore that
  * @param body the body in JSON; empty if there is none
  * @param deadline how long to wait for the reply; for a watch, for its first byte
  * @param notAfter the time on the monotonic clock ({@link Scheduler#nanoTime}) after which the request must not be

@@ -102,6 +102,7 @@ public final class Informer {
     // used only by the informer's thread
     private int emptyStreams;
     private boolean streamed = true;
+    private ListQuery sent;
 
     public Informer(KubeClient client, Scheduler scheduler, ListQuery query, List<ChangeHandler> handlers) {
         this(client, scheduler, query, Projection.whole(), handlers);
@@ -121,6 +122,7 @@ public final class Informer {
         this.client = client;
         this.scheduler = scheduler;
         this.query = query;
+        this.sent = query;
         this.store = new Store(query.kind().toString(), projection, handlers);
         this.retries = new Retries(scheduler, query, relists);
         this.progress = scheduler.gate();
@@ -151,6 +153,10 @@ public final class Informer {
     /** Tells whether the store has been filled once and the handlers have run. */
     public boolean synced() {
         return synced;
+    }
+
+    public boolean stopped() {
+        return stopped;
     }
 
     public InformerHealth health() {
@@ -246,6 +252,7 @@ public final class Informer {
                 if (state instanceof InformerState.Watching watching && !relists.waiting()) {
                     state = watch(watching);
                 } else {
+                    sent = store.listBegins(query);
                     relists.listBegins();
                     state = streamed ? begin() : page();
                 }
@@ -261,7 +268,7 @@ public final class Informer {
         Duration asked = streamTime();
         var initial = new InitialEvents(store);
         @Nullable WatchStream stream = null;
-        try (ApiWatch watch = client.watchAll(query, asked)) {
+        try (ApiWatch watch = client.watchAll(sent, asked)) {
             open.set(watch);
             while (continues() && initial.takes(watch.next(LONGEST_SILENCE))) {
                 retries.reset();
@@ -309,7 +316,7 @@ public final class Informer {
         String version;
         try {
             version =
-                    client.list(query, json -> store.read(json).ifPresent(object -> objects.put(object.key(), object)));
+                    client.list(sent, json -> store.read(json).ifPresent(object -> objects.put(object.key(), object)));
         } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
             if (e instanceof ApiException refused && kindAbsent(refused)) {
                 return withoutKind(began);
@@ -377,10 +384,10 @@ public final class Informer {
         long opened = scheduler.nanoTime();
         Duration asked = streamTime();
         try {
-            if (from.restored(client, query)) {
+            if (from.restored(client, sent)) {
                 return new InformerState.Listing();
             }
-            try (ApiWatch watch = client.watch(query, version, asked)) {
+            try (ApiWatch watch = client.watch(sent, version, asked)) {
                 open.set(watch);
                 follow(watch, stream);
             }

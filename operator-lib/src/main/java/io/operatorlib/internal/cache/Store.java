@@ -1,5 +1,6 @@
 package io.operatorlib.internal.cache;
 
+import io.operatorlib.internal.kube.ListQuery;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
@@ -38,6 +39,9 @@ public final class Store {
     private final Object notifying = new Object();
 
     private final List<ChangeHandler> handlers;
+    private List<ChangeHandler> indexes = List.of();
+    private Retention retention = Retention.ALL;
+    private boolean metadataOnly; // used only by the informer's thread
 
     /** Held for the time of a look-up. */
     private final Object lock = new Object();
@@ -60,6 +64,37 @@ public final class Store {
         this.kind = kind;
         this.projection = projection;
         this.handlers = new ArrayList<>(handlers);
+    }
+
+    /**
+     * Sets what is kept, and the handlers that have seen a change before the store {@linkplain #reflects reflects} it. Called
+     * before the informer starts.
+     */
+    public void configure(Retention kept, List<ChangeHandler> first) {
+        retention = kept;
+        indexes = List.copyOf(first);
+    }
+
+    /** Prepares a list, and returns the query for it and for the watch after it. */
+    ListQuery listBegins(ListQuery query) throws InterruptedException {
+        metadataOnly = retention.metadataSuffices(query);
+        return metadataOnly ? query.onlyMetadata() : query;
+    }
+
+    /** Drops the content of an object. No handler is notified. */
+    public void dropContent(ResourceKey key) {
+        synchronized (lock) {
+            StoredObject object = objects.get(key);
+            if (object != null && object.hasContent()) {
+                exchange(key, object, object.withoutContent());
+            }
+        }
+    }
+
+    /** What the store would keep of an object that was read by other means. */
+    public StoredObject withContent(JsonObject json) {
+        dropUpdateEntries(json);
+        return StoredObject.of(json, projection, CompressedText::of);
     }
 
     /** The object with this key; empty if there is none. */
@@ -149,11 +184,14 @@ public final class Store {
                     }
                 }
                 list.forEach((key, after) -> changes.addAll(put(key, after)));
+            }
+            publish(changes, indexes);
+            synchronized (lock) {
                 resourceVersion = version;
                 listed = true;
                 listBegan = began;
             }
-            publish(changes);
+            publish(changes, handlers);
         }
     }
 
@@ -163,9 +201,10 @@ public final class Store {
             List<Change> changes;
             synchronized (lock) {
                 changes = put(key, after);
-                resourceVersion = version;
             }
-            publish(changes);
+            publish(changes, indexes);
+            advance(version);
+            publish(changes, handlers);
         }
     }
 
@@ -176,8 +215,8 @@ public final class Store {
         }
     }
 
-    private void publish(List<Change> changes) {
-        changes.forEach(change -> handlers.forEach(handler -> call(handler, change)));
+    private void publish(List<Change> changes, List<ChangeHandler> receivers) {
+        changes.forEach(change -> receivers.forEach(handler -> call(handler, change)));
     }
 
     private void call(ChangeHandler handler, Change change) {
@@ -203,11 +242,17 @@ public final class Store {
 
     private Optional<StoredObject> read(JsonObject json, Function<String, CompressedText> storage) {
         try {
+            if (metadataOnly) {
+                return Optional.of(metadata(json));
+            }
             dropUpdateEntries(json);
             // a list mostly repeats what is stored, which need not be projected, compressed and held a second time
             Optional<StoredObject> known = get(Json.key(json)).filter(stored -> stored.sameVersion(json));
-            if (known.isPresent()) {
+            if (known.filter(StoredObject::hasContent).isPresent()) {
                 return known;
+            }
+            if (!retention.keeps(json)) {
+                return known.or(() -> Optional.of(StoredObject.withoutContent(json)));
             }
             StoredObject object = StoredObject.of(json, projection, storage);
             if (object.broken()) {
@@ -218,6 +263,15 @@ public final class Store {
             LOG.error("an object is ignored kind={} object={} problem={}", kind, Json.key(json), e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private StoredObject metadata(JsonObject json) {
+        String version = Json.resourceVersion(json);
+        json.addProperty("content", version); // any new version may have another content
+        return get(Json.key(json))
+                .filter(known ->
+                        known.resourceVersion().equals(version) && known.uid().equals(Json.uid(json)))
+                .orElseGet(() -> StoredObject.withoutContent(json));
     }
 
     // The next server-side apply is compared with the entries of earlier ones, and a status write keeps what others
@@ -234,9 +288,23 @@ public final class Store {
 
     private List<Change> put(ResourceKey key, @Nullable StoredObject after) {
         StoredObject before = objects.get(key);
-        if (before == after || (before != null && after != null && before.sameVersion(after))) {
+        if (before == after) {
             return List.of();
         }
+        if (before != null && after != null && before.sameVersion(after)) {
+            if (after.hasContent() && !before.hasContent()) {
+                exchange(key, before, after);
+            }
+            return List.of();
+        }
+        exchange(key, before, after);
+        boolean another = before != null && after != null && !before.uid().equals(after.uid());
+        return another
+                ? List.of(new Change(before, null), new Change(null, after))
+                : List.of(new Change(before, after));
+    }
+
+    private void exchange(ResourceKey key, @Nullable StoredObject before, @Nullable StoredObject after) {
         if (before != null) {
             objects.remove(key);
             count(before, -1);
@@ -249,10 +317,6 @@ public final class Store {
                 byOwner.computeIfAbsent(owner, uid -> new TreeMap<>()).put(key, after);
             }
         }
-        boolean another = before != null && after != null && !before.uid().equals(after.uid());
-        return another
-                ? List.of(new Change(before, null), new Change(null, after))
-                : List.of(new Change(before, after));
     }
 
     private void count(StoredObject object, int sign) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * takes a tenth of the memory of a tree. So each call of {@link #json()} parses it, and returns a new tree.
  */
 public final class StoredObject {
+    private static final CompressedText NO_CONTENT = CompressedText.plain("");
+
     private final ResourceKey key;
     private final String uid;
     private final String resourceVersion;
@@ -70,6 +72,39 @@ public final class StoredObject {
             String problem = e instanceof CodecException ? e.getMessage() : "the projection has failed: " + e;
             return new StoredObject(json, storage.apply(references(json)), String.valueOf(problem));
         }
+    }
+
+    /**
+     * Stores which version of an object exists, without its content.
+     *
+     * @throws CodecException if it has no name
+     */
+    static StoredObject withoutContent(JsonObject json) {
+        if (Json.text(json, "metadata", "name").isEmpty()) {
+            throw new CodecException("metadata.name", "is required");
+        }
+        return new StoredObject(json, NO_CONTENT, null).withoutContent();
+    }
+
+    /** The same version without its content. */
+    StoredObject withoutContent() {
+        return new StoredObject(this);
+    }
+
+    private StoredObject(StoredObject whole) {
+        this.key = new ResourceKey(whole.key.namespace().intern(), whole.key.name());
+        this.uid = whole.uid;
+        this.resourceVersion = whole.resourceVersion;
+        this.owners = List.copyOf(whole.owners);
+        this.deleting = whole.deleting;
+        this.substance = whole.substance;
+        this.text = NO_CONTENT;
+        this.problem = null;
+    }
+
+    /** Tells whether the content was kept: see {@link Retention}. If not, it cannot be read. */
+    public boolean hasContent() {
+        return text != NO_CONTENT;
     }
 
     private static String references(JsonObject json) {
@@ -183,7 +218,7 @@ public final class StoredObject {
     }
 
     /** As {@link #sameVersion(StoredObject)}, for an object that has just arrived. */
-    boolean sameVersion(JsonObject json) {
+    public boolean sameVersion(JsonObject json) {
         return resourceVersion.equals(Json.resourceVersion(json))
                 && uid.equals(Json.uid(json))
                 && substance == Fingerprint.withoutStatus(json);

@@ -95,7 +95,7 @@ final class ControllerLoop<S, T> {
         metrics.follow(queue, workers::attempts, scheduler);
         metrics.unreadable(state.observer::unreadable);
         this.events = new EventMapper<>(controller, state, queue, reasons);
-        events.follow(context.caches);
+        events.follow(context.caches, context.applier(controller));
         context.namespaces.follow(namespace -> events.selectionChanged(context.caches, namespace));
         if (controller.reconciler() instanceof ImperativeReconciler<S, T> imperative) {
             imperative.attach(new CacheAccess(context.caches, context.codec));

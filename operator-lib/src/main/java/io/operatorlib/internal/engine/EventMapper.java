@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.engine.observe.Interest;
+import io.operatorlib.internal.engine.observe.RelatedObjects;
+
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -8,7 +11,6 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.Caches;
 import io.operatorlib.internal.engine.observe.WatchSelector;
-import io.operatorlib.internal.engine.observe.WatchedObjects;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.queue.Priority;
@@ -74,21 +76,24 @@ final class EventMapper<S, T> {
         }
     }
 
-    void follow(Caches caches) {
+    /** @param applier the field manager under which the controller applies objects */
+    void follow(Caches caches, String applier) {
         KindRef primary = KindRef.of(controller.kind());
         caches.follow(primary, change -> {
+            state.observer.watched().forEach(watched -> watched.resourceChanged(change));
             wakeWaiting(primary, change);
             primaryChanged(primary, change);
         });
-        controller.owned().forEach(selection -> follow(caches, selection));
+        controller.owned().forEach(selection -> follow(caches, selection, Interest.ofOwner(primary, applier)));
         state.observer.watched().forEach(watched -> follow(caches, watched));
     }
 
-    private void follow(Caches caches, Selection<?, ?> owned) {
+    private void follow(Caches caches, Selection<?, ?> owned, Interest children) {
         WatchSelector selector = WatchSelector.of(owned);
         caches.follow(
                 selector,
                 state.observer.projection(owned),
+                unlessImperative(children),
                 change -> {
                     wakeWaiting(selector.kind(), change);
                     childChanged(selector.kind(), change);
@@ -96,18 +101,24 @@ final class EventMapper<S, T> {
                 () -> servedChanged(caches, selector.kind()));
     }
 
-    private void follow(Caches caches, WatchedObjects<S, T, ?, ?> watched) {
-        WatchSelector selector = watched.selector();
+    private void follow(Caches caches, RelatedObjects<S, T, ?, ?> watched) {
+        WatchSelector selector = WatchSelector.of(watched.selection());
         caches.follow(
                 selector,
-                watched.projection(),
-                change -> {
-                    wakeWaiting(selector.kind(), change);
-                    watched.changed(change)
-                            .forEach(key -> objectChanged(
-                                    key, selector.kind(), change, change.key() + ", which concerns it, has changed"));
-                },
+                state.observer.projection(watched.selection()),
+                unlessImperative(watched.interest()),
+                change -> wakeWaiting(selector.kind(), change),
                 () -> servedChanged(caches, selector.kind()));
+        caches.index(
+                selector,
+                change -> watched.changed(change)
+                        .forEach(key -> objectChanged(
+                                key, selector.kind(), change, change.key() + ", which concerns it, has changed")));
+    }
+
+    // such a reconciler reads any object from the caches
+    private Interest unlessImperative(Interest interest) {
+        return controller.reconciler() instanceof ImperativeReconciler ? Interest.ALL : interest;
     }
 
     /** A kind was installed or removed: each resource may need other objects now. */

@@ -91,10 +91,7 @@ final class KeyReconciler<S, T> {
         try {
             state.pendingWrites.resolve(key, context.client, scheduler.nanoTime());
         } catch (ApiException | KubeApi.NoReplyException e) {
-            Failure failure = Failure.of(attempt.step(), e);
-            return FailureCauses.of(failure.step(), failure.reason(), failure.message()) == Outcome.Cause.UNAVAILABLE
-                    ? ReconcileResult.of(new End.Failed(failure))
-                    : withoutPlan(attempt, failure);
+            return readFailed(attempt, e);
         }
         if (!state.pendingWrites.seen(key)) {
             return ReconcileResult.of(new End.AwaitingWrites());
@@ -109,6 +106,8 @@ final class KeyReconciler<S, T> {
             snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown);
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            return readFailed(attempt, e);
         }
         if (snapshot.isEmpty()) {
             forget(key);
@@ -165,6 +164,13 @@ final class KeyReconciler<S, T> {
             context.events.record(from.seen().kind(), from.meta(), events, now);
         }
         return written.result();
+    }
+
+    private ReconcileResult readFailed(ReconcileAttempt attempt, RuntimeException why) {
+        Failure failure = Failure.of(attempt.step(), why);
+        return FailureCauses.of(failure.step(), failure.reason(), failure.message()) == Outcome.Cause.UNAVAILABLE
+                ? ReconcileResult.of(new End.Failed(failure))
+                : withoutPlan(attempt, failure);
     }
 
     private ReconcileResult withoutPlan(ReconcileAttempt attempt, Failure failure) {

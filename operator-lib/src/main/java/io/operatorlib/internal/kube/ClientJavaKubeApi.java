@@ -247,9 +247,15 @@ public final class ClientJavaKubeApi implements KubeApi {
                 .url(url.build())
                 .method(request.method().name(), body(request))
                 .headers(access.headers())
-                .header("Accept", "application/json")
+                .header("Accept", accepted(request))
                 .header("User-Agent", "operator-lib")
                 .build();
+    }
+
+    private static String accepted(ApiRequest request) {
+        return request.method().mutating() || request.contentType().isEmpty()
+                ? "application/json"
+                : request.contentType();
     }
 
     private static @Nullable RequestBody body(ApiRequest request) {

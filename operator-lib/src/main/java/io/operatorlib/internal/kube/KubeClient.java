@@ -151,10 +151,15 @@ public final class KubeClient {
 
     /** The current resource version of the server, read from a list of at most one object. */
     public String version(ListQuery query) {
+        return Json.text(head(query), "metadata", "resourceVersion");
+    }
+
+    /** A list of at most one object. Without selectors, its metadata tells how many more there are. */
+    public JsonObject head(ListQuery query) {
         return at(query.kind(), located -> {
             var request = ListRequest.selecting(ApiRequest.of(Method.GET, located.collection(query.namespace())), query)
                     .with("limit", "1");
-            return Json.text(send(request), "metadata", "resourceVersion");
+            return send(request);
         });
     }
 
@@ -185,8 +190,8 @@ public final class KubeClient {
     }
 
     private static ApiRequest watching(ListQuery query, Duration lasting) {
-        return ListRequest.selecting(ApiRequest.of(Method.GET, query.kind().collection(query.namespace())), query)
-                .with("watch", "true")
+        var request = ApiRequest.of(Method.GET, query.kind().collection(query.namespace()));
+        return ListRequest.selecting(request.with("watch", "true"), query)
                 .with("allowWatchBookmarks", "true")
                 .with("timeoutSeconds", String.valueOf(lasting.toSeconds()));
     }

@@ -6,26 +6,31 @@ package io.operatorlib.internal.kube;
  * @param namespace empty for all namespaces, and for cluster-scoped kinds
  * @param labels a label selector; empty for all
  * @param fields a field selector; empty for all
+ * @param metadata whether only the metadata of each object is requested. A server may send more
  */
-public record ListQuery(KindRef kind, String namespace, String labels, String fields) {
+public record ListQuery(KindRef kind, String namespace, String labels, String fields, boolean metadata) {
 
     public static ListQuery all(KindRef kind) {
-        return new ListQuery(kind, "", "", "");
+        return new ListQuery(kind, "", "", "", false);
     }
 
     public ListQuery in(String otherNamespace) {
-        return new ListQuery(kind, otherNamespace, labels, fields);
+        return new ListQuery(kind, otherNamespace, labels, fields, metadata);
     }
 
     public ListQuery labelled(String selector) {
-        return new ListQuery(kind, namespace, selector, fields);
+        return new ListQuery(kind, namespace, selector, fields, metadata);
     }
 
     public ListQuery where(String fieldSelector) {
-        return new ListQuery(kind, namespace, labels, fieldSelector);
+        return new ListQuery(kind, namespace, labels, fieldSelector, metadata);
+    }
+
+    public ListQuery onlyMetadata() {
+        return new ListQuery(kind, namespace, labels, fields, true);
     }
 
     ListQuery at(KindRef located) {
-        return new ListQuery(located, namespace, labels, fields);
+        return new ListQuery(located, namespace, labels, fields, metadata);
     }
 }

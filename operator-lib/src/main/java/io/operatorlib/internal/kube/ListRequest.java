@@ -53,6 +53,10 @@ final class ListRequest {
 
     static ApiRequest selecting(ApiRequest request, ListQuery query) {
         var selecting = request;
+        if (query.metadata()) {
+            String form = request.query().containsKey("watch") ? "PartialObjectMetadata" : "PartialObjectMetadataList";
+            selecting = selecting.withBody("application/json;as=" + form + ";g=meta.k8s.io;v=v1,application/json", "");
+        }
         if (!query.labels().isEmpty()) {
             selecting = selecting.with("labelSelector", query.labels());
         }

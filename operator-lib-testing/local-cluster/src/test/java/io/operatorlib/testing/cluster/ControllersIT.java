@@ -68,7 +68,7 @@ class ControllersIT {
 
     private static List<JsonObject> list(Class<?> type, String selector) {
         var objects = new ArrayList<JsonObject>();
-        var query = new ListQuery(BuiltInKinds.of(type), "default", selector, "");
+        var query = ListQuery.all(BuiltInKinds.of(type)).in("default").labelled(selector);
         trial.client.list(query, objects::add);
         return objects;
     }

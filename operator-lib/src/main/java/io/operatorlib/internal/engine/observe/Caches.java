@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,6 +43,8 @@ public final class Caches {
         private Projection projection;
         private final List<ChangeHandler> handlers = new ArrayList<>();
         private final List<Runnable> servedHandlers = new ArrayList<>();
+        private final List<ChangeHandler> indexes = new ArrayList<>();
+        private final List<Interest> interests = new ArrayList<>();
         private boolean required;
 
         Followers(Projection projection) {
@@ -63,6 +69,7 @@ public final class Caches {
         Followers all = followers(WatchSelector.whole(kind), Projection.whole());
         all.handlers.add(handler);
         all.required = true;
+        all.interests.add(Interest.ALL);
         all.projection = Projection.WITH_STATUS_MANAGERS;
     }
 
@@ -72,9 +79,27 @@ public final class Caches {
      * @param servedChanged called when the API server begins or ceases to serve the kind
      */
     public void follow(WatchSelector selector, Projection projection, ChangeHandler handler, Runnable servedChanged) {
+        follow(selector, projection, Interest.ALL, handler, servedChanged);
+    }
+
+    /** Watches the selected objects, and keeps the content of those in which some reader has an interest. */
+    public void follow(
+            WatchSelector selector,
+            Projection projection,
+            Interest interest,
+            ChangeHandler handler,
+            Runnable servedChanged) {
         Followers all = followers(selector, projection);
+        all.interests.add(interest);
         all.handlers.add(handler);
         all.servedHandlers.add(servedChanged);
+    }
+
+    /** Adds a handler to a followed selector. It has seen each write that the cache {@linkplain KindCache#reflects reflects}. */
+    public void index(WatchSelector selector, ChangeHandler index) {
+        Objects.requireNonNull(followers.get(selector), "a followed selector")
+                .indexes
+                .add(index);
     }
 
     private Followers followers(WatchSelector selector, Projection projection) {
@@ -84,29 +109,34 @@ public final class Caches {
     /** Starts all watches. Called once, after all handlers have been registered. */
     public void start() {
         var started = new LinkedHashMap<WatchSelector, KindCache>();
-        followers.forEach(
-                (selector, each) -> started.put(selector, new KindCache(selector, informers(selector, each))));
+        followers.forEach((selector, each) -> started.put(selector, cache(selector, each)));
         caches = Collections.unmodifiableMap(started);
         byNamespace = informers().stream()
                 .collect(Collectors.groupingBy(informer -> informer.query().namespace()));
         informers().forEach(Informer::start);
     }
 
-    private List<Informer> informers(WatchSelector selector, Followers each) {
-        return selector.scopes(namespaces).stream()
-                .map(scope -> {
-                    var informer =
-                            new Informer(client, scheduler, selector.query(scope), each.projection, each.handlers);
-                    if (!each.required) {
-                        informer.optional(() -> each.servedHandlers.forEach(Runnable::run));
-                    }
-                    measure(selector, scope, informer);
-                    return informer;
-                })
-                .toList();
+    private KindCache cache(WatchSelector selector, Followers each) {
+        var interests = new Interests(each.interests, this, client);
+        var informers = new ArrayList<Informer>();
+        var contents = new HashMap<Informer, Contents>();
+        for (String scope : selector.scopes(namespaces)) {
+            var informer = new Informer(client, scheduler, selector.query(scope), each.projection, each.handlers);
+            informer.store().configure(interests, each.indexes);
+            if (!each.required) {
+                informer.optional(() -> each.servedHandlers.forEach(Runnable::run));
+            }
+            informers.add(informer);
+            Contents requested = interests.keepsAll() ? null : Contents.of(client, informer);
+            if (requested != null) {
+                contents.put(informer, requested);
+            }
+            measure(selector, scope, informer, requested);
+        }
+        return new KindCache(selector, informers, contents);
     }
 
-    private void measure(WatchSelector selector, String scope, Informer informer) {
+    private void measure(WatchSelector selector, String scope, Informer informer, @Nullable Contents requested) {
         var tags = Tags.of(
                 "kind",
                 selector.name(),
@@ -117,7 +147,7 @@ public final class Caches {
         var store = informer.store();
         Gauge.builder("operatorlib.cache.objects", store::size).tags(tags).register(meters);
         Gauge.builder("operatorlib.cache.broken", store::broken).tags(tags).register(meters);
-        Gauge.builder("operatorlib.cache.size", store::bytes)
+        Gauge.builder("operatorlib.cache.size", () -> store.bytes() + (requested == null ? 0 : requested.bytes()))
                 .baseUnit("bytes")
                 .tags(tags)
                 .register(meters);
@@ -181,8 +211,10 @@ public final class Caches {
     public static final class KindCache {
         private final WatchSelector selector;
         private final List<Informer> informers;
+        private final Map<Informer, Contents> contents; // empty if the informers keep all content
 
-        private KindCache(WatchSelector selector, List<Informer> informers) {
+        private KindCache(WatchSelector selector, List<Informer> informers, Map<Informer, Contents> contents) {
+            this.contents = contents;
             this.selector = selector;
             this.informers = List.copyOf(informers);
         }
@@ -195,6 +227,35 @@ public final class Caches {
             return informers;
         }
 
+        /**
+         * A cached object with its content, which is requested if it was not kept.
+         *
+         * @return empty if the request finds that the object does not exist any more, or is not selected
+         */
+        public Optional<StoredObject> withContent(StoredObject cached) {
+            Contents requested = contents(cached.key());
+            return requested == null ? Optional.of(cached) : requested.of(cached, selector::matches);
+        }
+
+        /** Null if the content of all objects is kept. */
+        @Nullable Contents contents(ResourceKey key) {
+            for (Informer informer : informers) {
+                if (covers(informer, key)) {
+                    return contents.get(informer);
+                }
+            }
+            return null;
+        }
+
+        /** Drops the content of an object, unless a reader needs that of all. */
+        void release(ResourceKey key) {
+            Contents requested = contents(key);
+            if (requested != null) {
+                requested.release(key);
+            }
+        }
+
+        /** The object with this key, perhaps {@linkplain StoredObject#hasContent without its content}. */
         public Optional<StoredObject> get(ResourceKey key) {
             return informers.stream()
                     .filter(informer -> covers(informer, key))

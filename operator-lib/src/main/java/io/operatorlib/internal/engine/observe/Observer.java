@@ -34,7 +34,7 @@ public final class Observer<S, T> {
     private final SelectedNamespaces namespaces;
     private final KubeClient client;
     private final Scheduler scheduler;
-    private final List<WatchedObjects<S, T, ?, ?>> watched = new ArrayList<>();
+    private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
 
     /** @param client reads the objects that resources name */
     public Observer(
@@ -128,6 +128,8 @@ public final class Observer<S, T> {
             Observed.Builder<S, T> builder, Selection<C, V> selection, String uid) {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
         List<V> children = cache.ownedBy(uid).stream()
+                .flatMap(child -> cache.withContent(child).stream())
+                .filter(child -> child.owners().contains(uid))
                 .map(child -> reader.object(selection, child))
                 .toList();
         wholeKind(selection)
@@ -155,7 +157,7 @@ public final class Observer<S, T> {
 
     private <C extends KubernetesObject, V> void addWatched(
             Observed.Builder<S, T> builder,
-            WatchedObjects<S, T, C, V> objects,
+            RelatedObjects<S, T, C, V> objects,
             Resource<S, T> resource,
             StoredObject stored) {
         Selection<C, V> selection = objects.selection();
@@ -164,31 +166,25 @@ public final class Observer<S, T> {
                 .ifPresentOrElse(
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),
                         () -> builder.watched(selection.seenAs(), concerning));
-        noteServed(builder, selection, caches.of(objects.selector()));
+        noteServed(builder, selection, caches.of(WatchSelector.of(selection)));
     }
 
     /** The watched objects, by their types. */
-    public List<WatchedObjects<S, T, ?, ?>> watched() {
+    public List<RelatedObjects<S, T, ?, ?>> watched() {
         return watched;
     }
 
     /** The number of watched objects that cannot be decoded. */
     public int unreadable() {
-        return watched.stream().mapToInt(WatchedObjects::unreadable).sum();
+        return watched.stream().mapToInt(RelatedObjects::unreadable).sum();
     }
 
-    private <C extends KubernetesObject, V> WatchedObjects<S, T, C, V> watching(Controller.Watched<S, T, C, V> each) {
-        return new WatchedObjects<>(
-                each, reader, caches, () -> caches.of(primary()).all(), this::readable);
-    }
-
-    // a resource that cannot be decoded is reported by its own reconcile
-    private Optional<Resource<S, T>> readable(StoredObject stored) {
-        try {
-            return Optional.of(reader.resource(controller.kind(), stored, stored::json));
-        } catch (UndecodableException e) {
-            return Optional.empty();
-        }
+    private <C extends KubernetesObject, V> RelatedObjects<S, T, C, V> watching(Controller.Watched<S, T, C, V> each) {
+        var resources = new ResourceCache<>(controller.kind(), caches, reader);
+        return each.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
+                        && concerns.test() instanceof NamedObjects.Names<S, T, V> names
+                ? new NamedObjects<>(each.selection(), names, reader, caches, resources)
+                : new WatchedObjects<>(each, reader, caches, resources);
     }
 
     @SuppressWarnings("unchecked") // the controller's methods keep the class and the source of one type

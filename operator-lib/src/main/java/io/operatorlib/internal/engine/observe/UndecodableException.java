@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
+import org.jspecify.annotations.Nullable;
+
 import io.operatorlib.internal.json.CodecException;
 
 /**
@@ -21,7 +23,18 @@ public final class UndecodableException extends RuntimeException {
         this("the " + function + " of watches(...) has failed on " + object + ": ", why.toString(), why, true);
     }
 
-    private UndecodableException(String subject, String detail, Throwable why, boolean watchFailed) {
+    /** The function of {@code references} has thrown. */
+    static UndecodableException ofNames(String kind, Throwable why) {
+        return new UndecodableException(
+                "the function of references(...) for " + kind + " has failed: ", why.toString(), why, true);
+    }
+
+    /** A resource names an object of which the operator cannot know whether it exists. */
+    static UndecodableException ofReference(String object, String problem) {
+        return new UndecodableException(object + " cannot be read: ", problem, null, true);
+    }
+
+    private UndecodableException(String subject, String detail, @Nullable Throwable why, boolean watchFailed) {
         super(subject + detail, why);
         this.subject = subject;
         this.watchFailed = watchFailed;

@@ -1,5 +1,13 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.json.CodecException;
+import java.time.Duration;
+import java.util.HashMap;
+import io.operatorlib.internal.json.Json;
+import com.google.gson.JsonObject;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.internal.kube.ObjectCodec;
+
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Resource;
@@ -27,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The objects of one type that a controller watches, and which resources they concern.
+ * The objects of one type that a controller watches with a mapper or a predicate, and which resources they concern.
  *
  * <p><b>Guarantees.</b> A predicate that throws fails the observation of that resource. An object that cannot be decoded,
  * projected or mapped is named in the log, and is not absent: it fails the observations of the resources that its last
@@ -36,87 +44,110 @@ import org.slf4j.LoggerFactory;
  * <p><b>Limits.</b> If no process has ever read an object, and neither names nor labels connect it with a resource, that
  * resource does not learn of it.
  */
-public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
+public final class WatchedObjects<S, T, C extends KubernetesObject, V> implements RelatedObjects<S, T, C, V> {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
 
+    /** If an observation lacks the content of more objects, one list is faster than a request for each. */
+    private static final int MOST_REQUESTS = 64;
+
+    /** After this time, the objects are requested one by one. */
+    private static final Duration LIST_WAIT = Duration.ofSeconds(30);
+
     private final Controller.Watched<S, T, C, V> watched;
+    private final WatchSelector selector;
     private final ObjectReader reader;
     private final Caches caches;
-    private final Supplier<List<StoredObject>> resources;
-    private final Function<StoredObject, Optional<Resource<S, T>>> decoded;
+    private final ResourceCache<S, T> resources;
 
-    private final WatchMappings mappings = new WatchMappings(); // with a mapper
-    private final Map<ResourceKey, StoredObject> lastReadable = new ConcurrentHashMap<>(); // with a predicate
+    private final KeyIndex mappings = new KeyIndex(); // with a mapper: from objects to resources
+    private final @Nullable PredicateIndex<S, T, C, V> answers; // with a predicate
     private final Map<ResourceKey, UnreadableObject> unreadable = new ConcurrentSkipListMap<>();
 
-    /**
-     * Watched objects of one type.
-     *
-     * @param resources gives all resources
-     * @param decoded decodes a resource, if that is possible
-     */
     WatchedObjects(
-            Controller.Watched<S, T, C, V> watched,
-            ObjectReader reader,
-            Caches caches,
-            Supplier<List<StoredObject>> resources,
-            Function<StoredObject, Optional<Resource<S, T>>> decoded) {
+            Controller.Watched<S, T, C, V> watched, ObjectReader reader, Caches caches, ResourceCache<S, T> resources) {
         this.watched = watched;
+        this.selector = WatchSelector.of(watched.selection());
         this.reader = reader;
         this.caches = caches;
         this.resources = resources;
-        this.decoded = decoded;
+        this.answers = watched.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
+                ? new PredicateIndex<>(watched.selection(), concerns.test(), reader, caches, resources)
+                : null;
     }
 
-    Selection<C, V> selection() {
+    @Override
+    public Selection<C, V> selection() {
         return watched.selection();
     }
 
-    public WatchSelector selector() {
-        return WatchSelector.of(watched.selection());
+    @Override
+    public Interest interest() {
+        if (answers != null) {
+            return answers.interest();
+        }
+        return ObjectReader.whole(selection()) ? this::mapsToSome : Interest.ALL;
     }
 
-    /** What the cache keeps of each object. */
-    public Projection projection() {
-        return reader.projection(watched.selection());
+    private boolean mapsToSome(JsonObject json) {
+        try {
+            V object = selection().seenAs().cast(ObjectCodec.decode(reader.codec(), selection(), json));
+            return !map(object, Json.key(json)).isEmpty();
+        } catch (CodecException | UndecodableException e) {
+            return true;
+        }
     }
 
-    /** The number of objects that cannot be decoded, projected or mapped. */
-    int unreadable() {
+    @Override
+    public int unreadable() {
         return unreadable.size();
     }
 
     private boolean mapped() {
-        return watched.relation() instanceof Controller.Relation.Mapper;
+        return answers == null;
     }
 
-    /**
-     * The objects that concern a resource, ordered by key.
-     *
-     * @throws UndecodableException if one of them cannot be read, or the predicate throws
-     */
-    List<V> of(Resource<S, T> resource, StoredObject stored) {
-        Caches.KindCache cache = caches.of(selector());
+    @Override
+    public List<V> of(Resource<S, T> resource, StoredObject stored) {
+        Caches.KindCache cache = caches.of(selector);
+        List<ResourceKey> keys =
+                answers == null ? mappings.sources(resource.key()) : answers.candidates(resource, stored);
+        listIfManyLackContent(cache, keys);
         var found = new ArrayList<V>();
-        var doubtful = new ArrayList<UnreadableObject>();
-        if (mapped()) {
-            for (ResourceKey key : mappings.of(resource.key())) {
-                cache.get(key).ifPresent(object -> found.add(read(object)));
-            }
-            doubtful.addAll(unreadable.values());
-        } else {
-            for (StoredObject object : cache.all()) {
-                readOrNote(object, doubtful)
-                        .filter(value -> test(resource, value, object.key()))
-                        .ifPresent(found::add);
+        for (ResourceKey key : keys) {
+            Optional<V> value = cache.get(key).flatMap(cache::withContent).map(this::read);
+            if (value.isPresent() && (answers == null || test(resource, value.get(), key))) {
+                found.add(value.get());
+            } else if (value.isPresent() && answers != null) {
+                answers.doubt(resource.key());
             }
         }
-        for (UnreadableObject object : doubtful) {
-            if (concerns(object, resource, stored, found.isEmpty())) {
+        for (UnreadableObject object : unreadable.values()) {
+            if (concerns(object, stored, found.isEmpty())) {
                 throw object.problem();
             }
         }
         return found;
+    }
+
+    private static void listIfManyLackContent(Caches.KindCache cache, List<ResourceKey> keys) {
+        if (keys.size() <= MOST_REQUESTS) {
+            return;
+        }
+        var lacking = new HashMap<Contents, Integer>();
+        for (ResourceKey key : keys) {
+            Contents contents = cache.contents(key);
+            if (contents != null
+                    && cache.get(key).filter(contents::lacks).isPresent()
+                    && lacking.merge(contents, 1, Integer::sum) > MOST_REQUESTS) {
+                try {
+                    contents.list(LIST_WAIT);
+                    lacking.put(contents, Integer.MIN_VALUE); // once
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new KubeApi.NoReplyException("interrupted during a list", e);
+                }
+            }
+        }
     }
 
     private V read(StoredObject object) {
@@ -127,24 +158,8 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
         return reader.object(watched.selection(), object);
     }
 
-    private Optional<V> readOrNote(StoredObject object, List<UnreadableObject> notes) {
-        try {
-            return Optional.of(read(object));
-        } catch (UndecodableException e) {
-            UnreadableObject known = unreadable.get(object.key());
-            notes.add(known != null && known.stored() == object ? known : new UnreadableObject(object, e, mapped()));
-            return Optional.empty();
-        }
-    }
-
     /** @param wanting whether the resource would otherwise see no object at all */
-    private boolean concerns(UnreadableObject object, Resource<S, T> resource, StoredObject stored, boolean wanting) {
-        ResourceKey key = object.stored().key();
-        if (readable(lastReadable.get(key))
-                .filter(last -> mayConcern(resource, last, key))
-                .isPresent()) {
-            return true;
-        }
+    private boolean concerns(UnreadableObject object, StoredObject stored, boolean wanting) {
         Sign sign = object.concerns(stored);
         return sign == Sign.STRONG || (wanting && (sign == Sign.WEAK || isForAll(object, stored.key())));
     }
@@ -154,10 +169,10 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
      * taken to be meant for all in its namespace, or for all others if there are none.
      */
     private boolean isForAll(UnreadableObject object, ResourceKey resource) {
-        if (mapped() || !selects() || lastReadable.containsKey(object.stored().key())) {
+        if (answers == null || !selects() || answers.knows(object.stored().key())) {
             return false;
         }
-        List<StoredObject> all = resources.get();
+        List<StoredObject> all = resources.all();
         return (object.isBeside(resource) || all.stream().noneMatch(other -> object.isBeside(other.key())))
                 && all.stream().noneMatch(other -> object.refersTo(other) != Sign.NONE);
     }
@@ -166,52 +181,44 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
         return !selection().labels().isEmpty() || selection().fields().containsKey("metadata.name");
     }
 
-    /** The resources that an object concerned before a change, or concerns after it. */
+    @Override
     public Set<ResourceKey> changed(Change change) {
         ResourceKey key = change.key();
-        StoredObject after = change.after();
-        var affected = new TreeSet<>(mappings.last(key));
-        var versions = new ArrayList<V>();
-        readable(lastReadable.get(key)).ifPresent(versions::add);
+        var affected = new TreeSet<ResourceKey>();
         UnreadableObject before;
         try {
-            Optional<V> value = Optional.ofNullable(after).map(this::read);
-            affected.addAll(
-                    mappings.changed(key, value.map(object -> map(object, key)).orElse(Set.of())));
-            if (after == null) {
-                lastReadable.remove(key);
-            } else if (!mapped()) {
-                lastReadable.put(key, after);
-                value.ifPresent(versions::add);
-            }
+            affected.addAll(index(change));
             before = unreadable.remove(key);
         } catch (UndecodableException e) {
             LOG.error("a watched object cannot be decoded problem=\"{}\"", e.getMessage());
-            before = unreadable.put(key, new UnreadableObject(Objects.requireNonNull(after), e, mapped()));
+            before = unreadable.put(key, new UnreadableObject(Objects.requireNonNull(change.after()), e, mapped()));
         }
         var doubtful =
                 Stream.of(before, unreadable.get(key)).filter(Objects::nonNull).toList();
-        // a change that the transformation hides, such as the heartbeat of a node, would give the same observations
-        boolean hidden = versions.size() == 2
-                && !(versions.get(0) instanceof KubernetesObject)
-                && versions.get(0).equals(versions.get(1));
-        if ((!versions.isEmpty() && !hidden) || !doubtful.isEmpty()) {
-            resources.get().stream()
-                    .filter(resource -> isAffected(resource, key, versions, doubtful))
+        if (!doubtful.isEmpty()) {
+            affected.addAll(answers == null ? mappings.targets(key) : answers.concerned(key));
+            resources.all().stream()
+                    .filter(resource -> (selects() && !mapped())
+                            || doubtful.stream().anyMatch(object -> object.concerns(resource) != Sign.NONE))
                     .forEach(resource -> affected.add(resource.key()));
         }
         return affected;
     }
 
-    private boolean isAffected(
-            StoredObject stored, ResourceKey key, List<V> versions, List<UnreadableObject> doubtful) {
-        if (doubtful.stream().anyMatch(object -> (selects() && !mapped()) || object.concerns(stored) != Sign.NONE)) {
-            return true;
+    private Set<ResourceKey> index(Change change) {
+        StoredObject after = change.after();
+        V value = after != null && after.hasContent() ? read(after) : null;
+        if (answers == null) {
+            return mappings.put(change.key(), value == null ? Set.of() : map(value, change.key()));
         }
-        return !versions.isEmpty()
-                && decoded.apply(stored)
-                        .filter(resource -> versions.stream().anyMatch(version -> mayConcern(resource, version, key)))
-                        .isPresent();
+        return after == null ? answers.deleted(Objects.requireNonNull(change.before())) : answers.changed(after, value);
+    }
+
+    @Override
+    public void resourceChanged(Change change) {
+        if (answers != null) {
+            answers.resourceChanged(change);
+        }
     }
 
     private Set<ResourceKey> map(V object, ResourceKey key) {
@@ -233,23 +240,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> {
         }
     }
 
-    private boolean mayConcern(Resource<S, T> resource, V object, ResourceKey key) {
-        try {
-            return test(resource, object, key);
-        } catch (UndecodableException e) {
-            return true; // its observation fails in the same way, and reports that
-        }
-    }
-
     private String title(ResourceKey key) {
-        return KindRef.of(selection()).kind() + " " + key;
-    }
-
-    private Optional<V> readable(@Nullable StoredObject stored) {
-        try {
-            return Optional.ofNullable(stored).map(object -> reader.object(watched.selection(), object));
-        } catch (UndecodableException e) {
-            return Optional.empty();
-        }
+        return selector.kind().kind() + " " + key;
     }
 }

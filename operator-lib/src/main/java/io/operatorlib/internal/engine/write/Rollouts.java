@@ -47,6 +47,7 @@ final class Rollouts {
             Stream<JsonObject> rolling = !workload
                     ? Stream.empty()
                     : caches.of(selector).ownedBy(owner).stream()
+                            .filter(StoredObject::hasContent)
                             .filter(child ->
                                     !child.broken() && !child.deleting() && selector.seenAs() == JsonObject.class)
                             .map(StoredObject::json)

@@ -287,7 +287,9 @@ public final class StepRunner<S, T> {
         }
         ObjectRef target = known.get();
         String uid = step.target().uid();
-        Optional<StoredObject> cached = caches.find(target.kind()).flatMap(cache -> cache.get(target.key()));
+        Optional<StoredObject> cached = caches.find(target.kind())
+                .flatMap(cache ->
+                        cache.get(target.key()).filter(StoredObject::deleting).flatMap(cache::withContent));
         if (cached.isPresent()
                 && cached.get().uid().equals(uid)
                 && goingAsSoon(cached.get().json(), step)) {
@@ -354,7 +356,8 @@ public final class StepRunner<S, T> {
         }
         return caches.find(target.kind())
                 .filter(cache -> cache.covers(target.key()))
-                .map(cache -> cache.get(target.key()).map(StoredObject::json))
+                .map(cache -> 
+                        cache.get(target.key()).flatMap(cache::withContent).map(StoredObject::json))
                 .orElseGet(() -> writer.client().find(target.kind(), target.key()));
     }
 

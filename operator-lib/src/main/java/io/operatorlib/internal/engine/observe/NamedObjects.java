@@ -1,0 +1,185 @@
+package io.operatorlib.internal.engine.observe;
+
+import java.util.ArrayList;
+import java.util.function.BiPredicate;
+import io.operatorlib.internal.cache.Change;
+import java.util.concurrent.ConcurrentHashMap;
+import io.operatorlib.Controller;
+import java.util.function.Function;
+import io.operatorlib.internal.json.Json;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.kube.KindRef;
+import io.kubernetes.client.common.KubernetesObject;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Selection;
+import java.util.Set;
+import io.operatorlib.internal.cache.StoredObject;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+
+import java.util.SortedSet;
+
+/**
+ * The objects that resources name, as {@link Controller#references} declares them. A resource finds its objects by their keys, and
+ * an object finds its resources in an index.
+ *
+ * <p><b>Guarantees.</b> The index has the names of a version before the resource is queued for it, so no change of an object
+ * is missed. An object that cannot be decoded, or that is in a namespace that is not watched, fails the observations of the
+ * resources that name it, and no others.
+ */
+public final class NamedObjects<S, T, C extends KubernetesObject, V> implements RelatedObjects<S, T, C, V>, Interest {
+    private static final Logger LOG = LoggerFactory.getLogger(NamedObjects.class);
+
+    private final Selection<C, V> selection;
+    private final WatchSelector selector;
+    private final Function<Resource<S, T>, Set<ResourceKey>> names;
+    private final ObjectReader reader;
+    private final Caches caches;
+    private final ResourceCache<S, T> resources;
+    private final KeyIndex index = new KeyIndex(); // from resources to objects
+    private final Set<ResourceKey> unreadable = ConcurrentHashMap.newKeySet();
+
+    /** Carries the function of {@link Controller#references}, because the public relations cannot become more. */
+    public record Names<S, T, V>(Function<Resource<S, T>, Set<ResourceKey>> keys)
+            implements BiPredicate<Resource<S, T>, V> {
+        @Override
+        public boolean test(Resource<S, T> resource, V value) {
+            if (!(value instanceof KubernetesObject object)) {
+                throw new UnsupportedOperationException("only an operator knows the name of a projection");
+            }
+            V1ObjectMeta meta = object.getMetadata();
+            return keys.apply(resource)
+                    .contains(new ResourceKey(
+                            Objects.requireNonNullElse(meta.getNamespace(), ""),
+                            Objects.requireNonNullElse(meta.getName(), "")));
+        }
+    }
+
+    NamedObjects(
+            Selection<C, V> selection,
+            Names<S, T, V> names,
+            ObjectReader reader,
+            Caches caches,
+            ResourceCache<S, T> resources) {
+        this.selection = selection;
+        this.selector = WatchSelector.of(selection);
+        this.names = names.keys();
+        this.reader = reader;
+        this.caches = caches;
+        this.resources = resources;
+    }
+
+    @Override
+    public Selection<C, V> selection() {
+        return selection;
+    }
+
+    @Override
+    public Interest interest() {
+        return this;
+    }
+
+    @Override
+    public boolean wants(JsonObject object) {
+        return index.isTarget(Json.key(object));
+    }
+
+    @Override
+    public Optional<KindRef> dependsOn() {
+        return Optional.of(resources.kind());
+    }
+
+    @Override
+    public OptionalInt named() {
+        return OptionalInt.of(index.targets());
+    }
+
+    @Override
+    public List<V> of(Resource<S, T> resource, StoredObject stored) {
+        Caches.KindCache cache = caches.of(selector);
+        var found = new ArrayList<V>();
+        for (ResourceKey key : keys(resource)) {
+            if (!cache.covers(key)) {
+                throw UndecodableException.ofReference(
+                        selector.kind().kind() + " " + key,
+                        "the operator does not watch the namespace " + key.namespace()
+                                + ": name an object in a namespace that it watches");
+            }
+            cache.get(key).flatMap(cache::withContent).ifPresent(object -> found.add(read(object)));
+        }
+        return found;
+    }
+
+    private V read(StoredObject object) {
+        try {
+            return reader.object(selection, object);
+        } catch (UndecodableException e) {
+            if (unreadable.add(object.key())) {
+                LOG.error("a watched object cannot be decoded problem=\"{}\"", e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    private SortedSet<ResourceKey> keys(Resource<S, T> resource) {
+        try {
+            var keys = new TreeSet<ResourceKey>();
+            for (ResourceKey key : Objects.requireNonNull(names.apply(resource), "it returned null")) {
+                String name = Objects.requireNonNull(key.name(), "it returned a key without a name");
+                String namespace = selector.kind().namespaced() ? key.namespace() : "";
+                keys.add(new ResourceKey(
+                        Objects.requireNonNull(namespace, "it returned a key without a namespace"), name));
+            }
+            return keys;
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            throw UndecodableException.ofNames(selector.kind().kind(), e);
+        }
+    }
+
+    @Override
+    public Set<ResourceKey> changed(Change change) {
+        StoredObject before = change.before();
+        StoredObject after = change.after();
+        if (before != null && after != null && isHidden(before, after)) {
+            return Set.of();
+        }
+        unreadable.remove(change.key());
+        return new TreeSet<>(index.sources(change.key()));
+    }
+
+    // a change that the projection hides would give the same observations
+    private boolean isHidden(StoredObject before, StoredObject after) {
+        return !ObjectReader.whole(selection)
+                && Stream.of(before, after).allMatch(version -> version.hasContent() && !version.broken())
+                && before.text().equals(after.text());
+    }
+
+    @Override
+    public void resourceChanged(Change change) {
+        Set<ResourceKey> now;
+        try {
+            now = resources.decoded(change.after()).<Set<ResourceKey>>map(this::keys).orElse(Set.of());
+        } catch (UndecodableException e) {
+            now = Set.of(); // its observation fails in the same way, and reports that
+        }
+        for (ResourceKey key : index.put(change.key(), now)) {
+            if (!index.isTarget(key)) {
+                unreadable.remove(key);
+                caches.of(selector).release(key);
+            }
+        }
+    }
+
+    @Override
+    public int unreadable() {
+        return unreadable.size();
+    }
+}

@@ -1,0 +1,34 @@
+package io.operatorlib.internal.engine.observe;
+
+import io.operatorlib.internal.cache.Change;
+import io.kubernetes.client.common.KubernetesObject;
+import java.util.List;
+import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Selection;
+import java.util.Set;
+import io.operatorlib.internal.cache.StoredObject;
+
+/** The objects of one type that a controller watches, and which resources they concern. */
+public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> permits NamedObjects, WatchedObjects {
+    Selection<C, V> selection();
+
+    /** The objects whose content the cache keeps. */
+    Interest interest();
+
+    /**
+     * The objects that concern a resource, ordered by key. May send a request for an object whose content was not kept.
+     *
+     * @throws UndecodableException if one of them cannot be read, or a function of the controller throws
+     */
+    List<V> of(Resource<S, T> resource, StoredObject stored);
+
+    /** Handles a change of an object, and returns the resources that it concerned before or concerns now. */
+    Set<ResourceKey> changed(Change change);
+
+    /** Handles a change of a resource, before the resource is queued. */
+    void resourceChanged(Change change);
+
+    /** The number of objects that are known to be undecodable. */
+    int unreadable();
+}

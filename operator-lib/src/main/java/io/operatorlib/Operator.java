@@ -112,6 +112,21 @@ public final class Operator {
     }
 
     /**
+     * Reconciles only the resources that a shard selects, so that several installations can divide them. The replicas of each
+     * shard elect a leader with a Lease of their own, also without {@link #leaderElection}.
+     *
+     * <pre>{@code
+     * operator.shard(Shard.named("east").withLabels("example.com/region in (tokyo, sydney)"));
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the shard has no selector
+     */
+    public Operator shard(Shard shard) {
+        shard.requireSelector();
+        return new Operator(parts.withShard(shard));
+    }
+
+    /**
      * Sets the port of {@code /healthz}, {@code /readyz} and {@code /metrics} when the operator is {@link #run} or
      * {@link #serve served}; the default is {@link #HTTP_PORT}, and zero stands for any free port.
      */
@@ -283,7 +298,7 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(name(), parts.controllers(), parts.engineSettings(), environment).run(atMost);
+        return new DryRun(name(), parts.controllers(), parts.engineSettingsInPod(), environment).run(atMost);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.operatorlib;
 
+import io.operatorlib.internal.engine.ImperativeReconciler;
+import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
@@ -66,6 +68,18 @@ abstract class OperatorParts {
 
     abstract @Nullable LeaderElection election();
 
+    abstract @Nullable Shard shard();
+
+    /** The election as it was set. A shard always has one. */
+    private @Nullable LeaderElection chosenElection() {
+        return election() == null && shard() != null ? LeaderElection.lease(name()) : election();
+    }
+
+    private @Nullable LeaderElection electionInPod() {
+        LeaderElection election = chosenElection();
+        return election == null ? null : PodEnvironment.fill(election);
+    }
+
     @Value.Default
     Tracing tracing() {
         return Tracing.NONE;
@@ -78,7 +92,7 @@ abstract class OperatorParts {
     abstract List<MeterBinder> metrics();
 
     String rbacManifests() {
-        LeaderElection election = election();
+        LeaderElection election = chosenElection();
         boolean assumed = (election != null && election.namespace().isEmpty())
                 || conversion().filter(server -> server.namespace().isEmpty()).isPresent();
         String note = "# The operator is taken to run in the namespace " + PodEnvironment.namespace()
@@ -112,9 +126,11 @@ abstract class OperatorParts {
                 permissions.require(phase.kind(), name(), List.of("get", "create", "patch"));
             }
         }
-        LeaderElection election = election();
-        if (election != null) {
-            permissions.electing(PodEnvironment.fill(election));
+        LeaderElection election = electionInPod();
+        if (election != null && shard() != null) {
+            permissions.sharding(election.namespace(), controllers());
+        } else if (election != null) {
+            permissions.electing(election);
         }
         placedServer().ifPresent(permissions::serving);
         if (!namespaces().isEmpty()) {
@@ -129,9 +145,8 @@ abstract class OperatorParts {
                     "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name()
                             + "\"))");
         }
-        EngineSettings settings = engineSettings(); // throws before anything has started
-        LeaderElection election = election();
-        LeaderElection here = election == null ? null : PodEnvironment.fill(election);
+        EngineSettings settings = engineSettingsInPod(); // throws before anything has started
+        LeaderElection here = electionInPod();
         String pod = System.getenv().getOrDefault("POD_IP", "");
         int open = Math.max(port(), 0);
         return ServedOperator.start(
@@ -150,7 +165,8 @@ abstract class OperatorParts {
 
     RunningOperator start(OperatorEnvironment environment) {
         // this method runs no webhook server, but the CRDs must still refer to one
-        return start(engineSettings().withoutSources(), election(), environment, crd -> declared(conversion(), crd));
+        LeaderElection by = chosenElection();
+        return start(engineSettings(by).withoutSources(), by, environment, crd -> declared(conversion(), crd));
     }
 
     private RunningOperator start(
@@ -165,12 +181,29 @@ abstract class OperatorParts {
                 settings,
                 new CrdRegistration(crds(), name(), policy(), preparation),
                 environment);
+        ShardSettings shard = settings.shard();
         return by == null
                 ? engines.get().lead(Leadership.uncontested()).start()
-                : new ElectedEngine(by, engines, environment);
+                : new ElectedEngine(shard == null ? by : shard.election(), engines, environment);
     }
 
-    EngineSettings engineSettings() {
+    EngineSettings engineSettingsInPod() {
+        return engineSettings(electionInPod());
+    }
+
+    private @Nullable ShardSettings shardSettings(@Nullable LeaderElection by) {
+        Shard shard = shard();
+        if (shard == null || by == null) {
+            return null;
+        }
+        if (controllers().stream().anyMatch(controller -> controller.reconciler() instanceof ImperativeReconciler)) {
+            throw new IllegalStateException(name() + " cannot be a shard: a reconciler of client-java-extended would take a"
+                    + " resource that leaves for deleted. Divide it by .namespaces(...), or let the reconciler return a plan");
+        }
+        return shard.settings(by);
+    }
+
+    private EngineSettings engineSettings(@Nullable LeaderElection by) {
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
         for (ControllerOptions each : options()) {
             if (controllers().stream()
@@ -183,6 +216,6 @@ abstract class OperatorParts {
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }
         }
-        return new EngineSettings(namespaces(), namespaceLabels(), skipsForbidden(), loops);
+        return new EngineSettings(namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by));
     }
 }

@@ -1,5 +1,7 @@
 package io.operatorlib.docs;
 
+import io.operatorlib.Shard;
+import java.util.Map;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.leader.Elector;

@@ -1,5 +1,6 @@
 package io.operatorlib.spring;
 
+import io.operatorlib.Shard;
 import io.kubernetes.client.openapi.ApiClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
@@ -95,6 +96,7 @@ public class OperatorAutoConfiguration {
         for (var label : properties.namespaceLabels().entrySet()) {
             operator = operator.namespacesWithLabel(label.getKey(), label.getValue());
         }
+        operator = sharded(operator, properties);
         ConversionServer webhook = conversion.getIfUnique();
         operator = webhook == null ? operator : operator.webhookServer(webhook);
         LeaderElection own = election.getIfUnique();
@@ -102,6 +104,21 @@ public class OperatorAutoConfiguration {
             return operator.leaderElection(own);
         }
         return properties.leaderElection() ? operator.leaderElection(leaseOf(name)) : operator;
+    }
+
+    private static Operator sharded(Operator operator, OperatorProperties properties) {
+        String labels = properties.shardLabels();
+        String fields = properties.shardFields();
+        if (properties.shard().isEmpty() != (labels.isEmpty() && fields.isEmpty())) {
+            throw new IllegalStateException(
+                    "set operatorlib.shard together with operatorlib.shard-labels or operatorlib.shard-fields");
+        }
+        if (properties.shard().isEmpty()) {
+            return operator;
+        }
+        Shard shard = Shard.named(properties.shard());
+        shard = labels.isEmpty() ? shard : shard.withLabels(labels);
+        return operator.shard(fields.isEmpty() ? shard : shard.withFields(fields));
     }
 
     private static LeaderElection leaseOf(String name) {

@@ -16,6 +16,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param name the operator's name; {@code spring.application.name} if it is not set
  * @param namespaces the namespaces that it watches; none means all
  * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
+ * @param shard the name of this installation, if several divide the resources
+ * @param shardLabels the label selector for the resources of this shard
+ * @param shardFields the field selector for the resources of this shard
  * @param crdPolicy what to do about the CRDs at startup
  * @param leaderElection whether replicas elect a leader, with a Lease of the operator's name
  * @param kubeconfig the kubeconfig to use; by default that of kubectl, or the pod's service account
@@ -27,6 +30,9 @@ record OperatorProperties(
         @Nullable String name,
         @DefaultValue List<String> namespaces,
         @DefaultValue Map<String, String> namespaceLabels,
+        @DefaultValue("") String shard,
+        @DefaultValue("") String shardLabels,
+        @DefaultValue("") String shardFields,
         @DefaultValue("apply") CrdPolicy crdPolicy,
         @DefaultValue("false") boolean leaderElection,
         @Nullable Path kubeconfig,

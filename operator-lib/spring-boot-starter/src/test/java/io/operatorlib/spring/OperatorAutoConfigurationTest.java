@@ -146,6 +146,19 @@ class OperatorAutoConfigurationTest {
     }
 
     @Test
+    void aShardHasALeaseOfItsOwnAndNeedsANameAndASelector() {
+        var pages = runner.withUserConfiguration(Application.class)
+                .withPropertyValues("operatorlib.name=pages", "operatorlib.shard-labels=region in (tokyo, sydney)");
+        pages.withPropertyValues("operatorlib.shard=east", "operatorlib.shard-fields=metadata.name!=home")
+                .run(context -> {
+                    await(context.getBean(OperatorLifecycle.class)::ready);
+                    var leases = ApiRequest.of(Method.GET, "/apis/coordination.k8s.io/v1/leases");
+                    assertThat(context.getBean(KubeApi.class).send(leases).text()).contains("\"name\":\"pages-east\"");
+                });
+        pages.run(context -> assertThat(context).getFailure().hasMessageContaining("set operatorlib.shard together"));
+    }
+
+    @Test
     void withoutANameTheErrorSaysWhatToSet() {
         runner.withUserConfiguration(Application.class)
                 .run(context -> assertThat(context)

@@ -55,6 +55,13 @@ public final class RequiredPermissions {
         addIn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
     }
 
+    /** Adds the permissions of a shard. They name no Lease: it reads those of the other shards, and all share their roles. */
+    public void sharding(String namespace, List<Controller<?, ?>> controllers) {
+        addIn(namespace, LEASES, "", Need.AT_TIMES, List.of("create", "watch"));
+        addIn(namespace, LEASES, "", Need.ALWAYS, List.of("get", "update"));
+        controllers.forEach(controller -> add(KindRef.of(controller.kind()), "", "", Need.ALWAYS, List.of("patch")));
+    }
+
     /**
      * Adds the permissions of a webhook server whose namespace is set: to use its Secret, to create an object of each version as
      * a dry run, and to list the pods behind its Service.

@@ -146,6 +146,13 @@ final class ControllerLoop<S, T> {
         }
     }
 
+    /** Begins to reconcile a resource that the shard has taken over. */
+    void arrived(ResourceKey key) {
+        reasons.note(key, "it has entered the shard");
+        state.poller.track(key);
+        queue.add(key);
+    }
+
     /** Begins to stop: workers take no further keys. */
     void stop() {
         supervisor.stop();

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
@@ -31,7 +32,7 @@ final class ControllerState<S, T> {
             Consumer<ResourceKey> externalStateChanged,
             Consumer<ResourceKey> sameAfterAction) {
         this.observer = new Observer<>(
-                controller, context.codec, context.caches, context.namespaces, context.client, context.scheduler);
+                controller, context.codec, context.caches, context.visible(KindRef.of(controller.kind())), context.client, context.scheduler);
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

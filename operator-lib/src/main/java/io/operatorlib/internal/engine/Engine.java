@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.engine.shard.Claims;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.Controller;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
@@ -72,6 +74,7 @@ public final class Engine implements RunningOperator {
     private final CrdRegistration registration;
     private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
+    private volatile Scheduler.@Nullable Task claimer;
     private volatile State state = State.STARTING;
 
     /** Why a CRD is not registered; empty if there is no problem. */
@@ -105,7 +108,14 @@ public final class Engine implements RunningOperator {
         return this;
     }
 
+    private void arrived(ObjectRef resource) {
+        loops.stream()
+                .filter(loop -> KindRef.of(loop.kind()).equals(resource.kind()))
+                .forEach(loop -> loop.arrived(resource.key()));
+    }
+
     private void startSources() {
+        context.claims.ifPresent(claims -> claimer = context.threads.fork("claims", () -> claims.run(this::arrived)));
         for (Kind<?, ?> kind :
                 loops.stream().map(ControllerLoop::kind).distinct().toList()) {
             for (EventSource source : context.settings.of(kind).sources()) {
@@ -117,7 +127,7 @@ public final class Engine implements RunningOperator {
     /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */
     public Scheduler.Task once() {
         lead(Leadership.uncontested());
-        var task = context.threads.fork("operator", () -> begin(ControllerLoop::once, () -> {}));
+        var task = context.threads.fork("operator", () -> begin(ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
         starter = task;
         return task;
     }
@@ -133,6 +143,7 @@ public final class Engine implements RunningOperator {
             registration.run(context.unfenced, scheduler, problem -> refused = problem);
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
+            context.claims.ifPresent(claims -> claims.start(context.meters));
             context.crds.start(context.unfenced, registration);
             long began = scheduler.nanoTime();
             context.readiness.awaitSynced(() -> state == State.STARTING);
@@ -146,7 +157,10 @@ public final class Engine implements RunningOperator {
             for (long ticket = elected.ticket(); !context.fenced.hasLed(); ticket = elected.ticket()) {
                 elected.await(ticket, ELECTION_WAIT);
             }
-            if (!listsAsLeader) {
+            if (context.claims.isPresent()) {
+                context.claims.get().awaitUnsharded();
+            }
+            if (!listsAsLeader || context.claims.isPresent()) {
                 catchUp();
             }
             if (enter(State.WAITING, State.RECONCILING)) {
@@ -202,6 +216,7 @@ public final class Engine implements RunningOperator {
         sources.stop();
         loops.forEach(ControllerLoop::stop);
         context.crds.stop();
+        context.claims.ifPresent(Claims::stop);
         Scheduler.Task starting = starter;
         if (starting != null) {
             starting.interrupt();
@@ -209,6 +224,11 @@ public final class Engine implements RunningOperator {
         var tasks = new ArrayList<Scheduler.Task>();
         loops.forEach(loop -> tasks.addAll(loop.tasks()));
         tasks.addAll(context.crds.tasks());
+        Scheduler.Task claiming = claimer;
+        if (claiming != null) {
+            claiming.interrupt();
+            tasks.add(claiming);
+        }
         boolean ended = join(tasks, atMost);
         loops.forEach(ControllerLoop::close);
         if (!ended) {
@@ -230,7 +250,7 @@ public final class Engine implements RunningOperator {
     private boolean joinInformers(Duration atMost) throws InterruptedException {
         long end = scheduler.nanoTime() + atMost.toNanos();
         boolean ended = true;
-        for (Informer informer : caches.informers()) {
+        for (Informer informer : context.informers()) {
             ended &= informer.join(left(end));
         }
         return ended;
@@ -276,7 +296,7 @@ public final class Engine implements RunningOperator {
             problems.add(refusal);
         }
         problems.addAll(context.crds.problems());
-        for (Informer informer : caches.informers()) {
+        for (Informer informer : context.informers()) {
             InformerHealth health = informer.health();
             if (!current(health)) {
                 problems.add("cannot watch " + health.what() + ": " + health.problem());
@@ -290,7 +310,7 @@ public final class Engine implements RunningOperator {
     public boolean ready() {
         return (state == State.WAITING || state == State.RECONCILING)
                 && context.crds.problems().isEmpty()
-                && caches.informers().stream()
+                && context.informers().stream()
                         .allMatch(informer -> current(informer.health()) || context.readiness.isSkipped(informer));
     }
 

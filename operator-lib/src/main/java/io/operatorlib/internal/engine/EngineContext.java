@@ -1,5 +1,11 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.engine.shard.Releases;
+import io.operatorlib.internal.engine.shard.Claims;
+import io.operatorlib.internal.cache.Informer;
+import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Optional;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
@@ -47,6 +53,11 @@ final class EngineContext {
     final EventRecorder events;
     final FollowedCrds crds;
 
+    /** Both are empty unless the operator is a shard. */
+    final Optional<Claims> claims;
+
+    final Optional<Releases> releases;
+
     EngineContext(
             String operator,
             EngineSettings settings,
@@ -69,9 +80,28 @@ final class EngineContext {
         this.events = new EventRecorder(client, operator);
         this.crds = new FollowedCrds(threads, caches);
         this.managers = new FieldManagers(operator, primary);
+        var shard = Optional.ofNullable(settings.shard());
+        this.claims = shard.map(own -> new Claims(own, client, threads, namespaces, readiness, operator));
+        this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));
+        for (KindRef kind : new LinkedHashSet<>(primary)) {
+            shard.ifPresent(own -> caches.restrict(kind, own.heldLabels()));
+            claims.ifPresent(each -> each.follow(kind, settings.namespaces()));
+        }
         for (int i = 0; i < controllers.size(); i++) {
             appliers.put(controllers.get(i), managers.of(i));
         }
+    }
+
+    /** The resources of a kind that its controllers may see. */
+    SelectedNamespaces visible(KindRef kind) {
+        return claims.map(each -> namespaces.without(key -> each.isArriving(kind, key))).orElse(namespaces);
+    }
+
+    /** All informers: those of the caches, and those of a shard's candidates. */
+    List<Informer> informers() {
+        var all = new ArrayList<>(caches.informers());
+        claims.ifPresent(each -> all.addAll(each.informers()));
+        return all;
     }
 
     /** The field manager under which a controller applies objects. */

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.engine.shard.ShardSettings;
+import org.jspecify.annotations.Nullable;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.kube.KindRef;
@@ -15,12 +17,14 @@ import java.util.Map;
  * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
  * @param skipsForbidden whether the other namespaces are reconciled while one cannot be watched
  * @param loops the settings of controllers, by their kind
+ * @param shard null if the operator reconciles all resources
  */
 public record EngineSettings(
         List<String> namespaces,
         Map<String, String> namespaceLabels,
         boolean skipsForbidden,
-        Map<KindRef, Loop> loops) {
+        Map<KindRef, Loop> loops,
+        @Nullable ShardSettings shard) {
     /** The settings of the controllers of one kind. */
     public record Loop(Backoff backoff, List<EventSource> sources) {
         public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of());
@@ -30,7 +34,7 @@ public record EngineSettings(
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
         quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet);
+        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard);
     }
 
     Loop of(Kind<?, ?> kind) {

@@ -48,6 +48,7 @@ final class KeyReconciler<S, T> {
     private static final Duration FORBIDDEN_HOLD = Duration.ofSeconds(10);
 
     private final Kind<S, T> kind;
+    private final String name;
     private final Reconciler<S, T> reconciler;
     private final EngineContext context;
     private final ControllerState<S, T> state;
@@ -57,6 +58,7 @@ final class KeyReconciler<S, T> {
 
     KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
         this.kind = controller.kind();
+        this.name = context.applier(controller);
         this.reconciler =
                 Objects.requireNonNull(controller.reconciler(), "an operator takes no controller without a reconciler");
         this.context = context;
@@ -95,6 +97,11 @@ final class KeyReconciler<S, T> {
         }
         if (!state.pendingWrites.seen(key)) {
             return ReconcileResult.of(new End.AwaitingWrites());
+        }
+        Optional<End> left = context.releases.flatMap(shard -> shard.releaseIfLeft(state.observer.primary(), name, attempt));
+        if (left.isPresent()) {
+            forget(key);
+            return ReconcileResult.of(left.get());
         }
         Duration delay = state.repeatedWrites.begin(key, scheduler.nanoTime());
         if (!delay.isZero()) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
+import com.google.gson.JsonObject;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +37,7 @@ public final class Caches {
     private final List<String> namespaces;
     private final MeterRegistry meters;
     private final Map<WatchSelector, Followers> followers = new LinkedHashMap<>();
+    private final Map<KindRef, WatchSelector> restricted = new HashMap<>();
     private volatile Map<WatchSelector, KindCache> caches = Map.of();
     private volatile Map<String, List<Informer>> byNamespace = Map.of();
 
@@ -64,9 +66,19 @@ public final class Caches {
         this.meters = meters;
     }
 
+    /** Limits the resources of a kind to those with these labels, before they are followed. Other watches see all. */
+    public void restrict(KindRef kind, Map<String, String> labels) {
+        restricted.put(kind, new WatchSelector(kind, new TreeMap<>(labels), new TreeMap<>(), JsonObject.class));
+    }
+
+    private WatchSelector resources(KindRef kind) {
+        WatchSelector some = restricted.get(kind);
+        return some == null ? WatchSelector.whole(kind) : some;
+    }
+
     /** Watches all objects of a kind, without which the operator cannot work, and caches them whole. */
     public void follow(KindRef kind, ChangeHandler handler) {
-        Followers all = followers(WatchSelector.whole(kind), Projection.whole());
+        Followers all = followers(resources(kind), Projection.whole());
         all.handlers.add(handler);
         all.required = true;
         all.interests.add(Interest.ALL);
@@ -157,12 +169,12 @@ public final class Caches {
     }
 
     /**
-     * The cache of all whole objects of a kind.
+     * The cache of all whole objects of a kind, or of those to which it is {@linkplain #restrict restricted}.
      *
      * @throws IllegalArgumentException if they are not watched
      */
     public KindCache of(KindRef kind) {
-        return of(WatchSelector.whole(kind));
+        return of(resources(kind));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.function.Predicate;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -23,10 +24,21 @@ public final class SelectedNamespaces {
 
     private final Caches caches;
     private final @Nullable WatchSelector selector;
+    private final Predicate<ResourceKey> hidden;
 
     public SelectedNamespaces(Caches caches, Map<String, String> labels) {
+        this(caches, labels.isEmpty() ? null : selector(labels), key -> false);
+    }
+
+    private SelectedNamespaces(Caches caches, @Nullable WatchSelector selector, Predicate<ResourceKey> hidden) {
         this.caches = caches;
-        this.selector = labels.isEmpty() ? null : selector(labels);
+        this.selector = selector;
+        this.hidden = hidden;
+    }
+
+    /** The same namespaces, which do not {@link #contain} some of their resources. */
+    public SelectedNamespaces without(Predicate<ResourceKey> resources) {
+        return new SelectedNamespaces(caches, selector, resources);
     }
 
     private static WatchSelector selector(Map<String, String> labels) {
@@ -70,8 +82,8 @@ public final class SelectedNamespaces {
 
     /** Tells whether a resource is in a selected namespace, or is cluster-scoped. */
     public boolean contain(ResourceKey key) {
-        return selector == null
+        return !hidden.test(key) && (selector == null
                 || key.namespace().isEmpty()
-                || caches.of(selector).get(new ResourceKey("", key.namespace())).isPresent();
+                || caches.of(selector).get(new ResourceKey("", key.namespace())).isPresent());
     }
 }

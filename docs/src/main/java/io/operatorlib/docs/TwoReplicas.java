@@ -46,4 +46,14 @@ final class TwoReplicas {
         });
     }
     // endregion
+
+    // region shard
+    static Operator shard(Map<String, String> environment) {
+        // SHARD=east  SELECTOR="example.com/shard in (east)"
+        // SHARD=rest  SELECTOR="example.com/shard notin (east)"
+        return GreetingOperator.operator()
+                .shard(Shard.named(environment.getOrDefault("SHARD", ""))
+                        .withLabels(environment.getOrDefault("SELECTOR", "")));
+    }
+    // endregion
 }

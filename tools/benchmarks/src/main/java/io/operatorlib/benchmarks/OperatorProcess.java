@@ -90,6 +90,10 @@ final class OperatorProcess implements AutoCloseable {
         return status("VmRSS:") / 1024;
     }
 
+    long peakMegabytes() throws IOException {
+        return status("VmHWM:") / 1024;
+    }
+
     long threads() throws IOException {
         return status("Threads:");
     }

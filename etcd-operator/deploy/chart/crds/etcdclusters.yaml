@@ -31,7 +31,7 @@ spec:
             type: object
           spec:
             type: object
-            description: "The desired state of an etcd cluster. Everything but storage can be changed at any time: the operator changes one member after the other, and the cluster serves meanwhile."
+            description: "The desired state of an etcd cluster. Everything can be changed at any time: the operator changes one member after the other, and the cluster serves meanwhile."
             properties:
               size:
                 type: integer
@@ -96,7 +96,7 @@ spec:
                 x-kubernetes-validations:
                 - rule: "!(has(self.emptyDir) && has(self.persistent))"
                   message: "set emptyDir or persistent, not both"
-                description: "Where members keep their data: either emptyDir or persistent. Cannot be changed once the cluster has started, except the retention. Default: emptyDir."
+                description: "Where members keep their data: either emptyDir or persistent. A larger size expands the volumes. Any other change, except of the retention, replaces one member after the other. Default: emptyDir."
               resources:
                 type: object
                 properties:

@@ -78,6 +78,16 @@ public final class ClusterState {
                 && runtime.dataDirs().size() == size + retired().size();
     }
 
+    /** Tells whether the volumes of all members have the declared size and class. */
+    public boolean hasDeclaredVolumes() {
+        var declared = Json.object(cluster.get(RESOURCE).orElseThrow(), "spec", "storage", "persistent");
+        String storageClass = declared.has("storageClassName") ? Json.text(declared, "storageClassName") : "model";
+        return membersVolumes().stream()
+                .map(name -> cluster.get(TestCluster.CLAIMS + "/" + name).orElseThrow())
+                .allMatch(claim -> Json.text(claim, "status", "capacity", "storage").equals(Json.text(declared, "size"))
+                        && Json.text(claim, "spec", "storageClassName").equals(storageClass));
+    }
+
     /** Tells whether all members run this release, and agree on its version. */
     boolean runs(EtcdRelease release) {
         return model.running(newest()).stream()

@@ -107,6 +107,21 @@ final class EtcdScenarios {
                 .fault(eviction());
     }
 
+    /** A cluster whose volumes grow, shrink, change their class, and come and go. */
+    static ChaosScenario<TestCluster> movedToOtherStorage(InstallManifestRbac role) {
+        var scenario = ChaosScenario.ofFixture(
+                        "etcd-storage",
+                        sim -> new TestCluster(sim, role).withBudgets().withStorage(),
+                        TestCluster::kubernetes)
+                .setup((sim, cluster, choice) -> cluster.createOnVolumes(3))
+                .destructiveEdit("1Gi", cluster -> cluster.volumes("1Gi", null))
+                .destructiveEdit("2Gi", cluster -> cluster.volumes("2Gi", null))
+                .destructiveEdit("another class", cluster -> cluster.volumes("1Gi", "fixed"))
+                .destructiveEdit("no volumes", TestCluster::noVolumes)
+                .eventually(DESIRED, cluster -> cluster.isComplete() && cluster.state().hasDeclaredVolumes());
+        return EtcdFaults.ofProcesses(scenario).fault(EtcdFaults.aPodAndItsData());
+    }
+
     /** A cluster of three whose version and options are edited, with or without volumes. */
     static ChaosScenario<TestCluster> upgraded(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(

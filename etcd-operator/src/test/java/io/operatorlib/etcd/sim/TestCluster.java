@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.sim;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -68,6 +69,7 @@ public final class TestCluster {
     private final Map<String, String> specEdits = new TreeMap<>();
     private boolean persistent;
     private boolean wanted;
+    private boolean refusesExpansion;
     private EtcdRelease release = ModelEtcdClient.RELEASE;
     private Optional<Duration> deletedAt = Optional.empty();
     private int size;
@@ -137,7 +139,10 @@ public final class TestCluster {
                         .isTrue());
         sim.always(
                 "the shipped role suffices",
-                () -> assertThat(kubernetes.roleUse().forbidden()).isEmpty());
+                () -> assertThat(kubernetes.roleUse().forbidden())
+                        .filteredOn(request -> !(refusesExpansion && request.verb().equals("patch")
+                                && request.resource().equals("persistentvolumeclaims")))
+                        .isEmpty());
         kubernetes.program(
                 "kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), runtime.containers(), node).run());
         operator.accept(this);
@@ -215,6 +220,24 @@ public final class TestCluster {
         if (!state.gone()) {
             kubernetes.patch(CLUSTERS + "/" + NAME, "{\"spec\":{\"" + field + "\":" + json + "}}");
         }
+    }
+
+    /** Declares volumes; a null class is the default one. */
+    public void volumes(String size, @Nullable String storageClass) {
+        persistent = true;
+        String name = storageClass == null ? "null" : "\"" + storageClass + "\"";
+        editSpec("storage", "{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":" + name + "}}");
+    }
+
+    /** Expects that the API server refuses to expand claims, with the same code as for a missing permission. */
+    public void expectRefusedExpansion() {
+        refusesExpansion = true;
+    }
+
+    /** Declares that members keep their data in their pods. */
+    public void noVolumes() {
+        persistent = false;
+        editSpec("storage", "null");
     }
 
     /** Declares a version of etcd: that of the next cluster, and that to which the current one is upgraded. */

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -79,7 +80,7 @@ public final class ClusterReconciler {
                     .plan(); // its Secrets may not be its own yet
         }
         var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, core);
-        var next = ClaimUpkeep.with(seen, UserSteps.with(seen, ofMembers).after(seen));
+        var next = VolumeExpansion.with(seen, inventory, ClaimUpkeep.with(seen, UserSteps.with(seen, ofMembers).after(seen)));
         if (next.reason() == Reason.ASKING) {
             return next.plan();
         }

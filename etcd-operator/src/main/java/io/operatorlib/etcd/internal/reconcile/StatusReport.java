@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -219,6 +220,7 @@ final class StatusReport {
         return next.target()
                 .filter(target -> target.state() == RolloutTarget.State.REFUSED)
                 .map(RolloutTarget::message)
+                .or(() -> next.record().flatMap(record -> new VolumeExpansion(seen, inventory, record).refusal()))
                 .or(() -> ClientAccessCheck.problem(seen.spec()))
                 .or(() -> DisruptionBudget.problem(seen.spec()))
                 .map(why -> Condition.of(SPEC_ACCEPTED, false, "EditRefused", why))

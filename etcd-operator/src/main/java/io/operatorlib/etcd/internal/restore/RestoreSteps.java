@@ -212,7 +212,7 @@ public final class RestoreSteps {
 
     /** The members of which a snapshot is stored before they are replaced: those that serve, and have no volumes. */
     private List<String> toBeSaved(RestoreSpec spec) {
-        boolean persistent = BootstrapRecord.read(map).template().persistent() != null;
+        boolean persistent = serving().stream().anyMatch(inventory::keptOnVolume);
         return persistent || !spec.isUndoable() || spec.member() != null ? List.of() : serving();
     }
 

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.takeback;
 
+import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
+import java.util.Collections;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
@@ -78,15 +80,25 @@ public final class DeletionProtection {
         BootstrapRecord.find(seen)
                 .filter(any -> !seen.spec().isPaused() && changesNoMember(plan))
                 .map(BootstrapRecord::read)
-                .filter(record -> record.hasFormed() && record.template().persistent() != null)
-                .map(record -> Long.toHexString(record.clusterId()))
-                .filter(id -> !id.equals(seen.meta().annotations().get(Annotations.CLUSTER_ID)))
-                .ifPresent(id -> metadata.put("annotations", Map.of(Annotations.CLUSTER_ID, id)));
+                .filter(BootstrapRecord::hasFormed)
+                .ifPresent(record -> note(seen, record, metadata));
         var whole = metadata.isEmpty() ? plan : plan.patch(itself(seen.meta()), Map.of("metadata", metadata));
         if (!seen.spec().isProtected()) {
             return whole;
         }
         return (plan.status() == null ? whole : whole.condition(advice(seen.meta()))).finalizer(FINALIZER);
+    }
+
+    /** The note goes when the last member has left its volume, because a copy would wait for volumes in vain. */
+    private static void note(Observed<ClusterSpec, ?> seen, BootstrapRecord record, Map<String, Object> metadata) {
+        String noted = seen.meta().annotations().get(Annotations.CLUSTER_ID);
+        String id = Long.toHexString(record.clusterId());
+        boolean hasVolumes = !MemberVolume.of(seen).isEmpty();
+        if (hasVolumes && !id.equals(noted)) {
+            metadata.put("annotations", Map.of(Annotations.CLUSTER_ID, id));
+        } else if (!hasVolumes && noted != null && !seen.spec().persistent()) {
+            metadata.put("annotations", Collections.singletonMap(Annotations.CLUSTER_ID, null));
+        }
     }
 
     /** It is written in advance, because nobody can write it when the operator is gone. */

@@ -82,7 +82,16 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
 
     /** The members whose data is here: on volumes, or in pods. */
     List<String> withData() {
-        return names(template().persistent() == null ? Part.Type.POD : Part.Type.CLAIM);
+        return members.stream()
+                .filter(part -> part.type() == Part.Type.CLAIM || isWithoutVolume(part))
+                .map(Part::name)
+                .toList();
+    }
+
+    /** Each member has its own template, because the storage may have been changing. */
+    private boolean isWithoutVolume(Part part) {
+        String json = part.annotation(Annotations.TEMPLATE);
+        return (json.isEmpty() ? template() : MemberTemplate.parse(json)).persistent() == null;
     }
 
     /** Why it cannot be taken back; empty if its parts are proven to belong together, and here. */
@@ -121,7 +130,7 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
 
     /** Why only a user can tell whether it has data; empty if it has. Call it only if there is no {@link #obstacle}. */
     Optional<String> doubt() {
-        if (template().persistent() != null) {
+        if (members.isEmpty() ? template().persistent() != null : members.stream().noneMatch(this::isWithoutVolume)) {
             return map.isEmpty()
                             && members.stream()
                                     .anyMatch(part -> !part.annotation(Annotations.UNFORMED)

@@ -100,18 +100,6 @@ final class ClusterConditionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'storage':{'persistent':{'size':'1Gi'}}         | 'storage':{'persistent':{'size':'1G'}}
-            'storage':{'persistent':{'size':'1Gi'}}         | 'storage':{'persistent':{'size':'2Gi'}},'version':'3.6.15'
-            """)
-    void anEditOfTheStorageIsRefusedTogetherWithAllOthers(String one, String other) {
-        var cluster = edited(one, other);
-        assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
-        assertThat(cluster.message("SpecAccepted")).contains("spec.storage", "Revert");
-        assertThat(cluster.steps()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'version':'3.6.16'                              | 'version':'3.6.15'
             'version':'3.6.16'                              | 'image':'example.com/etcd:v3.6.16'
             'options':{'maxTxnOps':128}                     | 'options':{'maxTxnOps':129}

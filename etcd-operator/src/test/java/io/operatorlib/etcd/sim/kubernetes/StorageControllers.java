@@ -27,10 +27,16 @@ public final class StorageControllers {
 
     private StorageControllers() {}
 
+    /** Starts them, with the default class {@code model} and the class {@code fixed}, whose volumes cannot grow. */
     public static void start(SimCluster kubernetes, ModelContainerRuntime runtime) {
         kubernetes.create("/apis/storage.k8s.io/v1/storageclasses", """
                 {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "model",
                     "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}},
+                 "provisioner": "%s", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate",
+                 "allowVolumeExpansion": true}
+                """.formatted(PROVISIONER));
+        kubernetes.create("/apis/storage.k8s.io/v1/storageclasses", """
+                {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "fixed"},
                  "provisioner": "%s", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}
                 """.formatted(PROVISIONER));
         var around = new ClusterControllers.Surroundings(

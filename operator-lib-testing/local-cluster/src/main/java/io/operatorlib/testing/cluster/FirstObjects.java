@@ -30,7 +30,8 @@ final class FirstObjects {
         create(BuiltInKinds.of(V1StorageClass.class), """
                 {"metadata": {"name": "%s",
                     "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}},
-                 "provisioner": "%s", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}
+                 "provisioner": "%s", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate",
+                 "allowVolumeExpansion": true}
                 """.formatted(STORAGE_CLASS, PROVISIONER));
     }
 

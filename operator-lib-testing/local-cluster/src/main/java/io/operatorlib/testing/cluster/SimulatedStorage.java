@@ -7,8 +7,8 @@ import java.nio.file.Path;
 
 /**
  * Storage for a simulated cluster whose operator creates PersistentVolumeClaims: the default storage class {@code
- * standard}, the controllers that bind and release claims, and the garbage collector. Volumes have no files, and are not
- * expanded.
+ * standard}, the controllers that bind and release claims, and the garbage collector. Volumes have no files. They
+ * are expanded at once when their claims grow.
  *
  * <pre>{@code
  * scenario.setup((sim, cluster, choice) -> SimulatedStorage.addTo(cluster))

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.bootstrap;
 
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -64,8 +65,14 @@ public record BootstrapRecord(
     /** The generation of a spec whose edits an earlier release of the operator has refused. */
     public static final String REFUSED = EtcdCluster.GROUP + "/refused-generation";
 
-    /** Tells this format from that of releases which refused edits of the members; those have no such key. */
+    /** On a record of an earlier format: a release that carries out edits of the storage has seen the cluster. */
+    public static final String STORAGE_EDITS = EtcdCluster.GROUP + "/storage-edits";
+
+    /** The key of the format. Releases that refused all edits of the members wrote none. */
     private static final String FORMAT = "format";
+
+    /** The format of releases that refused edits of the storage. */
+    private static final String FIXED_STORAGE = "2";
 
     /** The key of {@link #restore} in the data. */
     public static final String RESTORE = "restore";
@@ -90,10 +97,12 @@ public record BootstrapRecord(
      * @param minor the minor version on which all members last agreed: 6 for version 3.6
      * @param refusedGeneration the generation of a spec whose edits an earlier release of the operator has refused. They are
      *     not carried out until the spec is edited again, so that an update of the operator alone restarts no member
+     * @param storageEdits whether a release that carries out edits of the storage has seen the cluster before
      */
-    public record RolloutState(boolean known, Optional<Integer> minor, Optional<Long> refusedGeneration) {
+    public record RolloutState(
+            boolean known, Optional<Integer> minor, Optional<Long> refusedGeneration, boolean storageEdits) {
         /** The state of a new cluster. */
-        public static final RolloutState NEW = new RolloutState(true, Optional.empty(), Optional.empty());
+        public static final RolloutState NEW = new RolloutState(true, Optional.empty(), Optional.empty(), true);
     }
 
     /** The name of the ConfigMap of a cluster with this name. */
@@ -187,7 +196,26 @@ public record BootstrapRecord(
                 data.containsKey(FORMAT) || minor.isPresent(),
                 // an earlier release recorded 3.0, which etcd shows until it has decided
                 minor.filter(decided -> decided > 0),
-                Optional.ofNullable(annotations.get(REFUSED)).map(Long::valueOf));
+                Optional.ofNullable(annotations.get(REFUSED)).map(Long::valueOf),
+                annotations.containsKey(STORAGE_EDITS)
+                        || !data.getOrDefault(FORMAT, FIXED_STORAGE).equals(FIXED_STORAGE));
+    }
+
+    /** Tells whether the spec has edits that an earlier release has refused, and that no later edit has confirmed. */
+    public boolean hasUnconfirmedEdits(Observed<ClusterSpec, ?> seen) {
+        return rollouts.refusedGeneration().equals(Optional.of(seen.meta().generation()))
+                || (!rollouts.storageEdits()
+                        && !template.differingFields(template.storedIn(seen.spec().storage()))
+                                .isEmpty());
+    }
+
+    /** A merge patch after which edits of the storage are carried out, except those that the spec has already. */
+    public Map<String, ?> allowStorageEdits(Observed<ClusterSpec, ?> seen) {
+        var annotations = new TreeMap<>(Map.of(STORAGE_EDITS, "true"));
+        if (hasUnconfirmedEdits(seen)) {
+            annotations.put(REFUSED, String.valueOf(seen.meta().generation()));
+        }
+        return Map.of("metadata", Map.of("annotations", annotations));
     }
 
     /**
@@ -210,7 +238,7 @@ public record BootstrapRecord(
         data.put("clusterId", Long.toHexString(clusterId));
         data.put("seeds", String.join(" ", seeds));
         data.put("template", template.json());
-        data.put(FORMAT, "2");
+        data.put(FORMAT, "3");
         restore.ifPresent(source -> data.put(RESTORE, source));
         for (String seed : seeds) {
             data.put(seed, seedEntry(seen.meta(), seed));

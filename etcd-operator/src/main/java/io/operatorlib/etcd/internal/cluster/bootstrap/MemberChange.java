@@ -10,7 +10,9 @@ public enum MemberChange {
     /** The image: the container can be restarted with another one, and the pod keeps its data. */
     IMAGE,
     /** More than the image: the pod has to be replaced. */
-    POD;
+    POD,
+    /** The storage: a new member has to replace this one. A volume that only grows needs none of these changes. */
+    MEMBER;
 
     /** From this minor version on, etcd refuses the flag that guards older members. */
     private static final int UNGUARDED = 6;
@@ -29,6 +31,9 @@ public enum MemberChange {
             return NONE;
         }
         var fields = new TreeSet<>(has.differingFields(wants));
+        if (fields.remove("storage") && !StorageSizes.grows(has.persistent(), wants.persistent())) {
+            return MEMBER;
+        }
         if (has.hasPodOf(wants)) {
             fields.remove("pod"); // labels and annotations are changed in place
         }

@@ -141,6 +141,11 @@ public record MemberTemplate(
                 version, repository, image, storage, resources, scheduling, options, pod, other, flags);
     }
 
+    /** The same template with another storage. */
+    public MemberTemplate storedIn(@Nullable Storage other) {
+        return new MemberTemplate(version, repository, image, other, resources, scheduling, options, pod, tls, flags);
+    }
+
     /** The same template. While the authorities that members have to trust are not known, it has those of the other one. */
     public MemberTemplate trustingAs(MemberTemplate other) {
         return tls == null || tls.trust() != null || other.tls == null || !tls.reaches(other.tls)

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.membership;
 
+import io.operatorlib.etcd.Storage;
 import static io.operatorlib.etcd.MemberState.*;
 
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param pods by their names
  * @param claims the claims that are not retired, by their names
  * @param credentials with which the operator asks members
+ * @param declaredVolumes those of the spec
  */
 public record MemberInventory(
         Meta cluster,
@@ -51,7 +53,8 @@ public record MemberInventory(
         Map<String, PodView> pods,
         Map<String, V1PersistentVolumeClaim> claims,
         Credentials credentials,
-        @Nullable OperatorUser ownUser) {
+        @Nullable OperatorUser ownUser,
+        Storage.@Nullable Persistent declaredVolumes) {
 
     public static MemberInventory of(Observed<ClusterSpec, ?> seen) {
         var excluded = ExcludedMembers.of(seen);
@@ -73,7 +76,8 @@ public record MemberInventory(
                 pods,
                 claims,
                 MemberSecrets.credentials(seen, pods.values()),
-                OperatorUser.find(seen).orElse(null));
+                OperatorUser.find(seen).orElse(null),
+                seen.spec().storage() == null ? null : seen.spec().storage().persistent());
     }
 
     /** The client, with the certificates and the users for these members. */
@@ -128,20 +132,40 @@ public record MemberInventory(
         return plan;
     }
 
-    /** The template of a member's pod; without a pod, that of its volume; without both, that of the seed members. */
+    /**
+     * The template of a member's pod; without a pod, that of its volume; without both, that of the seed members. The storage is
+     * that of the claim, which can grow under a running pod.
+     */
     public MemberTemplate template(String name, BootstrapRecord record) {
         return Optional.ofNullable(pods.get(name))
                 .flatMap(PodView::template)
+                .map(ofPod -> claims.containsKey(name) && ofPod.persistent() != null
+                        ? ofPod.storedIn(templateOnVolume(name, record).storage())
+                        : ofPod)
                 .orElseGet(() -> templateOnVolume(name, record));
+    }
+
+    /** Tells whether a member was created with a volume. During a change of the storage, only some are. */
+    public boolean usesVolume(String name) {
+        return claims.containsKey(name)
+                || Optional.ofNullable(pods.get(name))
+                        .flatMap(PodView::template)
+                        .map(MemberTemplate::persistent)
+                        .isPresent();
     }
 
     /** The template with which a member's pod is recreated on its volume. */
     public MemberTemplate templateOnVolume(String name, BootstrapRecord record) {
-        return Optional.ofNullable(claims.get(name))
-                .map(claim -> Objects.requireNonNull(claim.getMetadata()).getAnnotations())
+        var claim = claims.get(name);
+        var template = Optional.ofNullable(claim)
+                .map(any -> Objects.requireNonNull(any.getMetadata()).getAnnotations())
                 .map(annotations -> annotations.get(Annotations.TEMPLATE))
                 .map(MemberTemplate::parse)
                 .orElseGet(record::template);
+        var recorded = template.persistent();
+        return claim == null || recorded == null
+                ? template
+                : template.storedIn(new Storage(null, MemberVolume.present(claim, recorded, declaredVolumes)));
     }
 
     /**
@@ -216,9 +240,8 @@ public record MemberInventory(
                     ? (pod.terminating() ? LEARNER_LEAVING : LEARNER_SERVING)
                     : (pod.terminating() ? VOTER_LEAVING : VOTER_SERVING);
         }
-        boolean persistent = template.persistent() != null;
         if (pod == null || pod.ended()) {
-            boolean kept = persistent && entry.started() && keptOnVolume(name);
+            boolean kept = entry.started() && keptOnVolume(name);
             return entry.learner() ? (kept ? LEARNER_PODLESS : LEARNER_LOST) : (kept ? VOTER_PODLESS : VOTER_LOST);
         }
         if (pod.terminating()) {
@@ -228,7 +251,7 @@ public record MemberInventory(
                     ? (overdue ? LEARNER_LOST : LEARNER_LEAVING)
                     : (overdue ? VOTER_LOST : VOTER_STOPPING);
         }
-        if (persistent && (!claims.containsKey(name) || lostVolume(name))) {
+        if (usesVolume(name) && (!claims.containsKey(name) || lostVolume(name))) {
             return entry.learner() ? LEARNER_LOST : VOTER_LOST;
         }
         return entry.learner() ? learner(pod, entry, listed) : voter(pod, entry);

@@ -1,5 +1,17 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
+import java.util.stream.Stream;
+import java.time.OffsetDateTime;
+import java.time.Instant;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import io.operatorlib.etcd.Storage;
+import io.kubernetes.client.custom.Quantity;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
+import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Observed;
@@ -22,6 +34,9 @@ import java.util.TreeMap;
  * must be kept has no owner, and belongs to the cluster by its labels.
  */
 public final class MemberVolume {
+    /** The kubelet looks for file systems to expand when it syncs a pod, about once a minute. */
+    private static final Duration ONLINE_RESIZE = Duration.ofMinutes(5);
+
     private MemberVolume() {}
 
     /** @param template of the member's pod */
@@ -42,7 +57,7 @@ public final class MemberVolume {
         return Resources.persistentVolumeClaim(meta, storage.size(), storage.storageClassName());
     }
 
-    /** Tells whether the volumes of former members are kept. They are while a refused spec has no volumes at all. */
+    /** Tells whether the volumes of former members are kept. They are if the spec has no volumes any more. */
     public static boolean isRetained(ClusterSpec spec) {
         var storage = spec.storage() == null ? null : spec.storage().persistent();
         return storage == null || storage.retained();
@@ -72,6 +87,58 @@ public final class MemberVolume {
                     return seen.meta().uid().equals(labels.get(Labels.CLUSTER_UID))
                             && !labels.containsKey(Labels.RETIRED);
                 })
+                .toList();
+    }
+
+    /** The size that a claim requests. Users and autoscalers may have raised it. */
+    public static String request(V1PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getSpec())
+                .map(V1PersistentVolumeClaimSpec::getResources)
+                .map(V1VolumeResourceRequirements::getRequests)
+                .map(requests -> requests.get("storage"))
+                .map(Quantity::toSuffixedString)
+                .orElse("0");
+    }
+
+    /**
+     * The storage that a member has, to be compared with the declared one.
+     *
+     * <p>The size is the recorded one, unless the claim has never grown to it. So neither an expansion by somebody else nor one
+     * that was refused and reverted looks like a request for smaller volumes. A declared class counts as present if the claim has
+     * got it as the default one.
+     *
+     * @param recorded in the template on the claim
+     */
+    public static Storage.Persistent present(
+            V1PersistentVolumeClaim claim, Storage.Persistent recorded, Storage.@Nullable Persistent declared) {
+        String request = request(claim);
+        String actualClass = claim.getSpec() == null ? null : claim.getSpec().getStorageClassName();
+        boolean hasDeclaredClass = declared != null && actualClass != null && actualClass.equals(declared.storageClassName());
+        return new Storage.Persistent(
+                StorageSizes.isLess(request, recorded.size()) ? request : recorded.size(),
+                hasDeclaredClass ? actualClass : recorded.storageClassName(),
+                recorded.retention());
+    }
+
+    /**
+     * When a pod has to be recreated so that the file system on its volume grows; empty if it need not. Most drivers do that while
+     * the volume is mounted, and get time for it.
+     */
+    public static Optional<Instant> remountAt(V1PersistentVolumeClaim claim, PodView pod) {
+        return conditions(claim).stream()
+                .filter(condition -> "FileSystemResizePending".equals(condition.getType()))
+                .flatMap(condition -> Stream.ofNullable(condition.getLastTransitionTime()))
+                .map(OffsetDateTime::toInstant)
+                .filter(since -> pod.madeAt().isBefore(since))
+                .map(since -> since.plus(ONLINE_RESIZE))
+                .findFirst();
+    }
+
+    /** The conditions of a claim that hold. */
+    public static List<V1PersistentVolumeClaimCondition> conditions(V1PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getStatus()).map(V1PersistentVolumeClaimStatus::getConditions).stream()
+                .flatMap(List::stream)
+                .filter(condition -> "True".equals(condition.getStatus()))
                 .toList();
     }
 

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * <p><b>Flow.</b> Members that are not the leader change first, then leadership moves to one of them, and the former leader
  * changes last. A member on a volume gets a new pod on it. A member without one keeps its pod if another image is enough;
  * otherwise a new member joins before the old one leaves, for which {@link #size} is larger by one meanwhile. That is also how
- * members change that a user has upgraded from 3.4 by hand.
+ * members get another storage, and how those change that a user has upgraded from 3.4 by hand.
  *
  * <p><b>Guarantees.</b> While all members serve, at most one is taken down, and the next one only after that one serves with
  * the declared release. A member that does not serve is changed at once, because it has nothing to lose: so a mistake in the
@@ -32,7 +32,6 @@ public final class Rollout {
 
     private final List<Unit> units;
     private final RolloutTarget target;
-    private final boolean persistent;
     private final boolean agreed;
 
     /** The name of a member that is replaced because of its node; empty if there is none. */
@@ -49,7 +48,7 @@ public final class Rollout {
      * @param awaitsRestart whether the container has not been restarted since its image was changed
      * @param ready whether the pod is ready. An observation of etcd may be older than the pod; this is not
      * @param stuck whether the pod cannot run
-     * @param temporary whether the pod has to change whatever its template is, because it has restored a snapshot
+     * @param temporary whether the pod has to change whatever its template is, for example because it has restored a snapshot
      */
     public record Unit(
             Member member,
@@ -63,6 +62,10 @@ public final class Rollout {
 
         public boolean serves() {
             return member.state() == MemberState.VOTER_SERVING;
+        }
+
+        boolean hasVolume() {
+            return template.persistent() != null;
         }
     }
 
@@ -78,7 +81,7 @@ public final class Rollout {
     /** Recreates the pod of a member on its volume. */
     public record Recreate(Member member) implements Step {}
 
-    /** Removes a member that cannot run with its settings and has no volume; a new one replaces it. */
+    /** Removes a member that cannot run with its settings and has no volume that it could keep; a new one replaces it. */
     public record Replace(Member member) implements Step {}
 
     /** Makes etcd prepare its data for an earlier minor version. */
@@ -104,13 +107,11 @@ public final class Rollout {
      * A rollout.
      *
      * @param units all members, in the order of their creation
-     * @param persistent whether members have volumes
      * @param minor the minor version on which the members agree; empty if it is not known
      */
-    public Rollout(List<Unit> units, RolloutTarget target, boolean persistent, Optional<Integer> minor) {
+    public Rollout(List<Unit> units, RolloutTarget target, Optional<Integer> minor) {
         this.units = List.copyOf(units);
         this.target = target;
-        this.persistent = persistent;
         this.agreed = target.template()
                 .release()
                 .map(release -> minor.isEmpty() || minor.get() == release.minor())
@@ -121,7 +122,6 @@ public final class Rollout {
     private Rollout(Rollout other, String misplaced) {
         this.units = other.units;
         this.target = other.target;
-        this.persistent = other.persistent;
         this.agreed = other.agreed;
         this.misplaced = misplaced;
     }
@@ -136,12 +136,12 @@ public final class Rollout {
     }
 
     private MemberChange change(Unit unit) {
-        if (target.isActive() && ((unit.temporary() && unit.serves()) || moves(unit))) {
-            return MemberChange.POD;
+        if (!target.isActive()) {
+            return MemberChange.NONE;
         }
-        return target.isActive()
-                ? changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()))
-                : MemberChange.NONE;
+        var change = changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()));
+        boolean needsPod = (unit.temporary() && unit.serves()) || moves(unit);
+        return needsPod && change != MemberChange.MEMBER ? MemberChange.POD : change;
     }
 
     private boolean behind(Unit unit) {
@@ -154,8 +154,8 @@ public final class Rollout {
      */
     private boolean leaves(Unit unit) {
         boolean sameRelease = unit.template().release().equals(target.template().release());
-        boolean alwaysInPlace = persistent || (change(unit) != MemberChange.POD && (!sameRelease || unit.stuck()));
-        return behind(unit) && (!alwaysInPlace || isUnprepared(unit) || moves(unit));
+        boolean alwaysInPlace = unit.hasVolume() || (change(unit) != MemberChange.POD && (!sameRelease || unit.stuck()));
+        return behind(unit) && (!alwaysInPlace || change(unit) == MemberChange.MEMBER || isUnprepared(unit) || moves(unit));
     }
 
     /**
@@ -305,7 +305,7 @@ public final class Rollout {
         var follower =
                 candidates.stream().filter(unit -> !unit.member().leader()).findFirst();
         if (follower.isPresent()) {
-            return change(follower.get().member(), change(follower.get()));
+            return step(follower.get());
         }
         var leader = candidates.get(0);
         return successor()
@@ -314,14 +314,15 @@ public final class Rollout {
                         .map(Unit::member)
                         .findFirst())
                 .<Step>map(heir -> new MoveLeader(leader.member(), heir))
-                .orElseGet(() -> change(leader.member(), change(leader)));
+                .orElseGet(() -> step(leader));
     }
 
-    private Step change(Member member, MemberChange change) {
-        if (persistent) {
-            return new Recreate(member);
+    private Step step(Unit unit) {
+        var change = change(unit);
+        if (unit.hasVolume() && change != MemberChange.MEMBER) {
+            return new Recreate(unit.member());
         }
-        return change == MemberChange.IMAGE ? new ChangeImage(member) : new Replace(member);
+        return change == MemberChange.IMAGE ? new ChangeImage(unit.member()) : new Replace(unit.member());
     }
 
     private static boolean runsItsRelease(Unit unit) {
@@ -359,7 +360,7 @@ public final class Rollout {
                 .filter(unit -> unit.member().state() == MemberState.VOTER_SILENT
                         || unit.member().state() == MemberState.VOTER_UNSTARTED)
                 .filter(unit -> behind(unit) && (unit.stuck() || !isProven(unit.template())))
-                .map(unit -> change(unit.member(), change(unit)))
+                .map(this::step)
                 .filter(step -> !(step instanceof Replace) || Quorum.mayRemoveUnhealthy(voters(), healthy))
                 .findFirst();
     }

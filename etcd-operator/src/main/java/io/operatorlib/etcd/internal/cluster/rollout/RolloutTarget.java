@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.rollout;
 
-import io.operatorlib.Meta;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
+import java.util.Objects;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
@@ -87,7 +88,7 @@ public record RolloutTarget(
                 && current.differingFields(declared).isEmpty()) {
             return active(declared, declared.release().stream().toList());
         }
-        var refusal = refusal(seen.meta(), spec, record, current, declared);
+        var refusal = refusal(seen, record, templates, current, declared);
         if (refusal.isPresent()) {
             return refused(current, refusal.get());
         }
@@ -95,13 +96,15 @@ public record RolloutTarget(
         if (declared.tls() != null && !tls.problems().isEmpty()) {
             return refused(current, String.join("; ", tls.problems()));
         }
-        if (declared.persistent() == null
+        boolean replaces = declared.persistent() == null
+                || templates.stream().anyMatch(has -> MemberChange.between(has, declared) == MemberChange.MEMBER);
+        if (replaces
                 && !ClusterTls.canIssue(seen)
                 && templates.stream().anyMatch(MemberTemplate::hasIssuedCertificate)) {
             return refused(
                     current,
                     "the Secret " + SecretNames.authority(seen.meta())
-                            + " was deleted, and members without volumes can only"
+                            + " was deleted, and members without volumes or with another storage can only"
                             + " be replaced with certificates from it: restore its files tls.crt and tls.key, or restore a"
                             + " backup of the data into a new cluster");
         }
@@ -156,22 +159,22 @@ public record RolloutTarget(
     }
 
     private static Optional<String> refusal(
-            Meta meta, ClusterSpec spec, BootstrapRecord record, MemberTemplate current, MemberTemplate declared) {
-        var differences = current.differences(declared);
-        if (record.template().differingFields(declared).contains("storage")) {
-            return Optional.of(
-                    "spec.storage cannot be changed once a cluster has started, except its retention. Ignored: "
-                            + String.join("; ", differences) + ". Revert spec.storage");
-        }
-        if (record.rollouts()
-                .refusedGeneration()
-                .filter(refused -> refused == meta.generation())
-                .isPresent()) {
+            Observed<ClusterSpec, ?> seen,
+            BootstrapRecord record,
+            Collection<MemberTemplate> templates,
+            MemberTemplate current,
+            MemberTemplate declared) {
+        if (record.hasUnconfirmedEdits(seen)) {
             return Optional.of("an earlier release of the operator has refused these edits: "
-                    + String.join("; ", differences) + ". Revert them, or confirm them with another edit of the spec,"
-                    + " for example of spec.paused");
+                    + String.join("; ", current.differences(declared))
+                    + ". Revert them, or confirm them with another edit of the spec, for example of spec.paused");
         }
-        return SpecCheck.settingsProblem(spec);
+        if (Objects.equals(seen.spec().size(), 0)
+                && templates.stream().anyMatch(template -> template.persistent() == null)) {
+            return Optional.of("spec.size is 0, but some members have no volume yet, and would lose their data: set"
+                    + " spec.size back until all members have volumes");
+        }
+        return SpecCheck.settingsProblem(seen.spec());
     }
 
     /** Tells whether members may be changed. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param userSecret the Secret with the user with which the operator asks etcd
  */
 @Description(
-        "The desired state of an etcd cluster. Everything but storage can be changed at any time: the operator changes"
+        "The desired state of an etcd cluster. Everything can be changed at any time: the operator changes"
                 + " one member after the other, and the cluster serves meanwhile.")
 @Rule(
         value = "has(self.size)",
@@ -75,8 +75,8 @@ public record ClusterSpec(
         String image,
 
         @Description(
-                "Where members keep their data: either emptyDir or persistent. Cannot be changed once the cluster has"
-                        + " started, except the retention. Default: emptyDir.")
+                "Where members keep their data: either emptyDir or persistent. A larger size expands the volumes."
+                        + " Any other change, except of the retention, replaces one member after the other. Default: emptyDir.")
         @Nullable
         Storage storage,
 

@@ -73,31 +73,28 @@ final class MemberTemplates {
     Rollout rollout(List<Member> members, RolloutTarget target, Membership membership) {
         var listed = new TreeMap<String, Membership.Member>();
         membership.members().forEach(member -> listed.put(name(member), member));
-        boolean persistent = record.template().persistent() != null;
         return new Rollout(
                 members.stream()
-                        .map(member -> unit(member, Optional.ofNullable(listed.get(member.name())), persistent))
+                        .map(member -> unit(member, Optional.ofNullable(listed.get(member.name()))))
                         .toList(),
                 target,
-                persistent,
                 record.rollouts().minor());
     }
 
     /** The rollout of the target, as far as the pods show it, while etcd does not answer. */
     Rollout rolloutOfPods(RolloutTarget target) {
-        boolean persistent = record.template().persistent() != null;
         return new Rollout(
                 record.formed().stream()
                         .map(name -> new Member(name, 0, MemberState.VOTER_SILENT, false))
-                        .map(member -> unit(member, Optional.empty(), persistent))
+                        .map(member -> unit(member, Optional.empty()))
                         .toList(),
                 target,
-                persistent,
                 record.rollouts().minor());
     }
 
-    private Rollout.Unit unit(Member member, Optional<Membership.Member> listed, boolean persistent) {
+    private Rollout.Unit unit(Member member, Optional<Membership.Member> listed) {
         MemberTemplate template = inventory.template(member.name(), record);
+        boolean persistent = template.persistent() != null;
         var pod = Optional.ofNullable(inventory.pods().get(member.name()));
         return new Rollout.Unit(
                 member,
@@ -111,8 +108,15 @@ final class MemberTemplates {
                 (pod.filter(known -> known.annotations().containsKey(Annotations.HAS_SOURCE))
                                         .isPresent()
                                 && (persistent || mayShareNodes(template.schedule())))
+                        || pod.filter(this::needsRemount).isPresent()
                         || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))
                                 .isPresent());
+    }
+
+    private boolean needsRemount(PodView pod) {
+        return VolumeExpansion.remountAt(inventory, pod)
+                .filter(time -> !seen.now().isBefore(time))
+                .isPresent();
     }
 
     /** Without a volume, another member joins first, for which there may be no node. */

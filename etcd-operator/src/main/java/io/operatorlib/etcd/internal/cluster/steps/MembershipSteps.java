@@ -153,8 +153,7 @@ final class MembershipSteps {
 
     /** Creates the volume claim of a new member, if members have volumes and it has none yet. */
     private Plan<ClusterStatus> withVolume(Plan<ClusterStatus> plan, String name) {
-        boolean lacks =
-                record.template().persistent() != null && !inventory.claims().containsKey(name);
+        boolean lacks = template.persistent() != null && !inventory.claims().containsKey(name);
         return lacks ? plan.create(MemberVolume.claim(seen, record, template, name)) : plan;
     }
 

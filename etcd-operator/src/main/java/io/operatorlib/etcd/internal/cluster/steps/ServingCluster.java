@@ -149,6 +149,9 @@ public final class ServingCluster {
             return NextSteps.blocked(base(size, false), blocked.reason(), blocked.message());
         }
         var move = ((Decision.Do) decision).move();
+        if (move instanceof Move.Hibernate && !inventory.names().stream().allMatch(inventory::usesVolume)) {
+            return settled(base(size, false)); // the target is refused, and says why
+        }
         if (move instanceof Move.Promote promote) {
             var unfit = rollout.unfit(promote.member());
             if (unfit.isPresent()) {

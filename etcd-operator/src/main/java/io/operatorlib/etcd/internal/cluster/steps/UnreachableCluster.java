@@ -106,18 +106,18 @@ public final class UnreachableCluster {
     private Plan<ClusterStatus> corrected(Plan<ClusterStatus> before) {
         var plan = before;
         for (var pod : inventory.pods().values()) {
-            var change = target.isActive()
-                    ? MemberChange.between(inventory.template(pod.name(), record), target.template())
-                    : MemberChange.NONE;
+            var has = inventory.template(pod.name(), record);
+            var wants = target.template().storedIn(has.storage()); // another storage needs a new member, and so a quorum
+            var change = target.isActive() ? MemberChange.between(has, wants) : MemberChange.NONE;
             boolean stuck = !pod.terminating() && !pod.gated() && pod.trouble().isPresent();
             if (!stuck || change == MemberChange.NONE) {
                 continue;
             }
             if (inventory.keptOnVolume(pod.name())) {
-                plan = MemberPatches.recreation(inventory, target.template(), pod.name())
+                plan = MemberPatches.recreation(inventory, wants, pod.name())
                         .add(plan);
             } else if (change == MemberChange.IMAGE) {
-                plan = MemberPatches.image(seen, inventory, target.template(), pod.name(), /* serves= */ false)
+                plan = MemberPatches.image(seen, inventory, wants, pod.name(), /* serves= */ false)
                         .add(plan);
             }
         }
@@ -252,7 +252,7 @@ public final class UnreachableCluster {
         }
         return ". The Secrets have other authorities than those that members trust. If the former ones were replaced and not"
                 + " kept beside the new ones, restore the former Secrets"
-                + (record.template().persistent() == null
+                + (!inventory.names().stream().allMatch(inventory::usesVolume)
                         ? ""
                         : ", or delete the pods of all members at once: their data is on volumes");
     }
@@ -273,7 +273,7 @@ public final class UnreachableCluster {
         if (record.hasFormed() && pod != null && pod.health().withoutData()) {
             return false;
         }
-        if (record.template().persistent() != null) {
+        if (inventory.usesVolume(name)) {
             return inventory.keptOnVolume(name);
         }
         return pod != null

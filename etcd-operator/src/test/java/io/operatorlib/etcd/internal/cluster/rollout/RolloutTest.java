@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.rollout;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.operatorlib.etcd.Storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -29,6 +31,9 @@ final class RolloutTest {
 
     private static final RolloutTarget TARGET =
             new RolloutTarget(NEW, RolloutTarget.State.ACTIVE, "", List.of(), OptionalInt.empty(), Optional.empty());
+
+    /** A rollout compares each instance of a template only once. */
+    private static final Map<MemberTemplate, MemberTemplate> ON_VOLUMES = new ConcurrentHashMap<>();
 
     /** The states of a member that matter to a rollout. */
     private static final List<Unit> KINDS = kinds();
@@ -60,6 +65,33 @@ final class RolloutTest {
     private static Unit unit(
             MemberState state, MemberTemplate template, Optional<EtcdRelease> runs, boolean ready, boolean stuck) {
         return new Unit(new Member("m", 1, state, false), template, runs, true, false, ready, stuck, false);
+    }
+
+    /** The rollout of these members to this target, with volumes or without. */
+    private static Rollout rollout(List<Unit> units, RolloutTarget target, boolean persistent, Optional<Integer> minor) {
+        if (!persistent) {
+            return new Rollout(units, target, minor);
+        }
+        return new Rollout(
+                units.stream()
+                        .map(unit -> new Unit(
+                                unit.member(),
+                                onVolume(unit.template()),
+                                unit.runs(),
+                                unit.restarted(),
+                                unit.awaitsRestart(),
+                                unit.ready(),
+                                unit.stuck(),
+                                unit.temporary()))
+                        .toList(),
+                new RolloutTarget(
+                        onVolume(target.template()), target.state(), "", target.path(), target.downgrade(), target.peerUrls()),
+                minor);
+    }
+
+    private static MemberTemplate onVolume(MemberTemplate template) {
+        return ON_VOLUMES.computeIfAbsent(
+                template, any -> any.storedIn(new Storage(null, new Storage.Persistent("1Gi", null, null))));
     }
 
     /** Each combination, with each member as the leader. */
@@ -103,7 +135,7 @@ final class RolloutTest {
         forEverySituation(units -> {
             for (boolean persistent : new boolean[] {true, false}) {
                 for (int minor = 5; minor <= 6; minor++) {
-                    var rollout = new Rollout(units, TARGET, persistent, Optional.of(minor));
+                    var rollout = rollout(units, TARGET, persistent, Optional.of(minor));
                     if (units.stream().allMatch(Unit::serves)) {
                         var step = rollout.next();
                         seen.merge(step.getClass().getSimpleName(), 1, Integer::sum);
@@ -225,16 +257,16 @@ final class RolloutTest {
                         unit(MemberState.VOTER_SERVING, NEW, NEW.release(), true, false),
                         unit(MemberState.VOTER_SERVING, OTHER_OPTIONS, NEW.release(), true, false)),
                 2);
-        var three = new Rollout(units, TARGET, false, Optional.of(6));
+        var three = new Rollout(units, TARGET, Optional.of(6));
         assertThat(three.size(3)).as("one more joins").isEqualTo(4);
         assertThat(three.size(2)).as("the surplus one leaves").isEqualTo(2);
         assertThat(three.members()).last().isEqualTo(units.get(2).member());
         assertThat(three.beforeRemoval(2)).as("another one leaves first").isEmpty();
-        var last = new Rollout(units.subList(1, 3), TARGET, false, Optional.of(6));
+        var last = new Rollout(units.subList(1, 3), TARGET, Optional.of(6));
         assertThat(last.beforeRemoval(1))
                 .contains(new Rollout.MoveLeader(
                         units.get(2).member(), units.get(1).member()));
-        assertThat(new Rollout(units, TARGET, true, Optional.of(6)).size(3))
+        assertThat(rollout(units, TARGET, true, Optional.of(6)).size(3))
                 .as("with volumes no member joins")
                 .isEqualTo(3);
     }
@@ -246,7 +278,7 @@ final class RolloutTest {
                 OLD, RolloutTarget.State.ACTIVE, "", List.of(), OptionalInt.empty(), Optional.empty());
         for (String runs : List.of("3.4.23", "3.5.30")) {
             var member = unit(MemberState.VOTER_SERVING, madeFor34, EtcdRelease.parse(runs), true, false);
-            var rollout = new Rollout(named(List.of(member), 0), target, true, Optional.of(5));
+            var rollout = rollout(named(List.of(member), 0), target, true, Optional.of(5));
             assertThat(rollout.size(1)).as(runs).isEqualTo(runs.equals("3.4.23") ? 1 : 2);
         }
     }
@@ -258,7 +290,7 @@ final class RolloutTest {
         var others = named(List.of(unit(MemberState.VOTER_SERVING, OLD, OLD.release(), true, false)), 0);
         var units = new ArrayList<>(others);
         units.add(unit);
-        assertThat(new Rollout(units, TARGET, false, Optional.of(5)).unfit(learner))
+        assertThat(new Rollout(units, TARGET, Optional.of(5)).unfit(learner))
                 .hasValueSatisfying(wait -> assertThat(wait.message()).contains("3.7.3", "should contain 3.6.16"));
     }
 }

@@ -65,6 +65,8 @@ final class ClusterRolloutTest {
                 .contains("cluster-version=3.6")
                 .doesNotContain("refused");
         record(cluster, BootstrapRecord.CLUSTER_VERSION, "3.6");
+        assertThat(cluster.steps()).singleElement().asString().contains("patch db-latch", "storage-edits=true");
+        record(cluster, BootstrapRecord.STORAGE_EDITS, "true");
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
     }
@@ -75,6 +77,7 @@ final class ClusterRolloutTest {
         assertThat(cluster.steps()).singleElement().asString().contains("cluster-version=3.6", "refused-generation=1");
         record(cluster, BootstrapRecord.CLUSTER_VERSION, "3.6");
         record(cluster, BootstrapRecord.REFUSED, "1");
+        record(cluster, BootstrapRecord.STORAGE_EDITS, "true");
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");

@@ -24,7 +24,8 @@ import java.util.TreeMap;
 
 /**
  * Binds PersistentVolumeClaims: each to the volume that it names or that is reserved for it, else to a new volume of
- * its storage class, which is a folder of this machine. A claim that a pod uses stays until that pod is gone.
+ * its storage class, which is a folder of this machine. A volume grows with the request of its claim. A claim that a pod
+ * uses stays until that pod is gone.
  */
 final class Claims {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
@@ -109,13 +110,23 @@ final class Claims {
             plan = plan.patch(volume, Map.of("spec", Map.of("claimRef", reference(seen))));
         }
         if (name.equals(seen.spec().getVolumeName())) {
-            return plan;
+            return expanded(plan, seen.spec(), volume);
         }
         var spec = new TreeMap<>(Map.of("volumeName", name));
         if (seen.spec().getStorageClassName() == null && volume.getSpec().getStorageClassName() != null) {
             spec.put("storageClassName", volume.getSpec().getStorageClassName()); // the default one, as it was then
         }
         return plan.patch(self(seen), Map.of("spec", spec));
+    }
+
+    /** The API server has checked that the storage class allows it. */
+    private static Plan<V1PersistentVolumeClaimStatus> expanded(
+            Plan<V1PersistentVolumeClaimStatus> plan, V1PersistentVolumeClaimSpec claim, V1PersistentVolume volume) {
+        var request = claim.getResources().getRequests().get("storage");
+        var capacity = volume.getSpec().getCapacity().get("storage");
+        return request != null && capacity != null && request.getNumber().compareTo(capacity.getNumber()) > 0
+                ? plan.patch(volume, Map.of("spec", Map.of("capacity", Map.of("storage", request.toSuffixedString()))))
+                : plan;
     }
 
     private static V1PersistentVolumeClaim self(

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class Disks implements AutoCloseable {
     private static final String JANITOR =
             "while read -r folder; do set -- \"$folder\" \"$@\"; done; for folder; do umount -l \"$folder\"; done";
 
-    private final Set<Path> mounted = ConcurrentHashMap.newKeySet();
+    private final Map<Path, Long> mounted = new ConcurrentHashMap<>();
     private final @Nullable Process janitor;
 
     private Disks(@Nullable Process janitor) {
@@ -76,14 +76,21 @@ public final class Disks implements AutoCloseable {
     }
 
     /**
-     * Sees to it that a folder has its file system.
+     * Sees to it that a folder has its file system. That of an expanded volume grows at this moment, when a pod mounts it.
      *
      * @param bytes its size; 0 if it is not known
      * @return the folder
      */
     synchronized Path at(Path folder, long bytes) throws IOException {
         var watching = janitor;
-        if (watching == null || bytes == 0 || mounted.contains(folder)) {
+        if (watching == null || bytes == 0) {
+            return folder;
+        }
+        Long had = mounted.get(folder);
+        if (had != null) {
+            if (had < bytes && run("mount", "-o", "remount,size=" + bytes, folder.toString())) {
+                mounted.put(folder, bytes);
+            }
             return folder;
         }
         Files.createDirectories(folder);
@@ -93,7 +100,7 @@ public final class Disks implements AutoCloseable {
         if (!run("mount", "-t", "tmpfs", "-o", "mode=777,size=" + bytes, "tmpfs", folder.toString())) {
             throw new IOException("no file system could be mounted at " + folder);
         }
-        mounted.add(folder);
+        mounted.put(folder, bytes);
         return folder;
     }
 
@@ -104,7 +111,7 @@ public final class Disks implements AutoCloseable {
     }
 
     private void unmount(Path folder) {
-        if (mounted.remove(folder)) {
+        if (mounted.remove(folder) != null) {
             run("umount", "-l", folder.toString()); // a process that is being killed may still have a file open
         }
     }
@@ -130,7 +137,7 @@ public final class Disks implements AutoCloseable {
     /** Unmounts what is mounted; what was in it is gone. */
     @Override
     public synchronized void close() {
-        mounted.forEach(this::unmount);
+        mounted.keySet().forEach(this::unmount);
         if (janitor != null) {
             janitor.destroy();
         }

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
+import io.operatorlib.testing.apiserver.internal.builtin.ClaimResize;
+import java.util.Optional;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.Call;
@@ -188,6 +190,9 @@ final class Writes {
             default -> kind.rules().update(next, before);
         };
         refuse(kind, before, metadataTwice(causes));
+        if (kind.resource().equals("persistentvolumeclaims")) {
+            ClaimResize.check(next, before, name -> Optional.ofNullable(store.get("storageclasses.storage.k8s.io", name)).map(Stored::json));
+        }
         admission.check(next, before);
         return next;
     }

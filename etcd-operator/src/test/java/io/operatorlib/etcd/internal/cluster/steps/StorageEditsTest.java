@@ -1,0 +1,153 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import io.operatorlib.etcd.EtcdException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.custom.Quantity;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import java.time.ZoneOffset;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first steps after an edit of {@code spec.storage}. */
+final class StorageEditsTest {
+    private static final String ONE = "{'persistent':{'size':'1Gi'}}";
+    private static final String TWO = "{'persistent':{'size':'2Gi'}}";
+
+    private static String spec(String storage) {
+        return "{'size':3,'version':'3.6.16','storage':" + storage + "}";
+    }
+
+    /** Its claims are bound, and have got the class {@code standard} if they named none. */
+    private static ClusterFixture running(String storage) {
+        var cluster = new ClusterFixture(spec(storage)).formed().known();
+        cluster.claims.values().forEach(claim -> {
+            if (claim.getSpec().getStorageClassName() == null) {
+                claim.getSpec().setStorageClassName("standard");
+            }
+            claim.status(new V1PersistentVolumeClaimStatus()
+                    .phase("Bound")
+                    .capacity(claim.getSpec().getResources().getRequests()));
+        });
+        return cluster;
+    }
+
+    /** Claims lose their owner first if the spec has no volumes any more. */
+    private static ClusterFixture withoutOwners(ClusterFixture cluster) {
+        cluster.claims.values().forEach(claim -> claim.getMetadata().setOwnerReferences(null));
+        return cluster;
+    }
+
+    private static void request(ClusterFixture cluster, String size) {
+        cluster.claims
+                .values()
+                .forEach(claim -> claim.getSpec().getResources().setRequests(Map.of("storage", Quantity.fromString(size))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'persistent':{'size':'1Gi'}}    | {'persistent':{'size':'1G'}}                            | true
+            {'persistent':{'size':'1Gi'}}    | {'persistent':{'size':'2Gi','storageClassName':'fast'}} | true
+            {'persistent':{'size':'1Gi'}}    | {'persistent':{'size':'1Gi','storageClassName':''}}     | true
+            {'persistent':{'size':'1Gi'}}    | {'emptyDir':{}}                                         | false
+            {'persistent':{'size':'1Gi'}}    | null                                                    | false
+            null                             | {'persistent':{'size':'1Gi'}}                           | true
+            {'emptyDir':{'sizeLimit':'1Gi'}} | {'emptyDir':{'sizeLimit':'2Gi'}}                        | false
+            """)
+    void anotherStorageBeginsWithANewMember(String before, String after, boolean volume) {
+        var cluster = running(before).edited(spec(after));
+        assertThat(String.join(", ", withoutOwners(cluster).steps()))
+                .isEqualTo(volume ? "create Pod, create PersistentVolumeClaim" : "create Pod");
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'persistent':{'size':'1024Mi'}}
+            {'persistent':{'size':'1Gi','storageClassName':'standard'}}
+            """)
+    void theSameVolumesInOtherWordsChangeNothing(String storage) {
+        var cluster = running(ONE).edited(spec(storage));
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("VolumesExpanded")).isEqualTo("True LargeEnough");
+    }
+
+    @Test
+    void volumesGrowAlsoWithoutAQuorum() {
+        var cluster = running(ONE).edited(spec(TWO));
+        assertThat(cluster.steps()).hasSize(3).allMatch(step -> step.contains("requests={storage=2Gi}"));
+        assertThat(cluster.reason("VolumesExpanded")).isEqualTo("False Expanding");
+        cluster.failsWith(EtcdException.Reason.NO_QUORUM, "the disks are full");
+        assertThat(cluster.steps()).hasSize(3).allMatch(step -> step.contains("requests={storage=2Gi}"));
+    }
+
+    @Test
+    void aClaimThatAnAutoscalerHasExpandedIsNeitherReplacedNorLowered() {
+        var cluster = running(ONE);
+        request(cluster, "3Gi");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.edited(spec(TWO)).steps()).hasSize(3).noneMatch(step -> step.contains("requests="));
+    }
+
+    @Test
+    void noVolumeGrowsWithAnEditThatIsRefusedOrWhileTheClusterIsPaused() {
+        assertThat(running(ONE).edited(spec(TWO).replace("3.6.16", "3.9.0")).steps())
+                .isEmpty();
+        assertThat(running(ONE).edited(spec(TWO + ",'paused':true")).steps()).isEmpty();
+    }
+
+    @Test
+    void aFileSystemThatGrowsOnlyAtAMountGetsANewPodAfterFiveMinutes() {
+        var cluster = running(TWO);
+        var since = ClusterFixture.NOW.atOffset(ZoneOffset.UTC);
+        cluster.pods.values().forEach(pod -> pod.getMetadata().setCreationTimestamp(since.minusHours(1)));
+        cluster.claims
+                .get("db-a")
+                .getStatus()
+                .capacity(Map.of("storage", Quantity.fromString("1Gi")))
+                .addConditionsItem(new V1PersistentVolumeClaimCondition()
+                        .type("FileSystemResizePending")
+                        .status("True")
+                        .lastTransitionTime(since));
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(cluster.message("VolumesExpanded")).contains("db-a has 1Gi (FileSystemResizePending)");
+        assertThat(cluster.plan().requeueAfter()).isPresent();
+        cluster.now = ClusterFixture.NOW.plusSeconds(301);
+        assertThat(cluster.message("Ready")).contains("before changing db-a");
+        cluster.pods.get("db-a").getMetadata().setCreationTimestamp(since.plusSeconds(301));
+        assertThat(cluster.reason("Ready")).as("once is enough").isEqualTo("True AllServing");
+    }
+
+    @Test
+    void membersWithoutVolumesDoNotHibernate() {
+        var cluster = running("null").edited(spec(ONE).replace("'size':3", "'size':0"));
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.message("SpecAccepted")).contains("would lose their data");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'persistent':{'size':'2Gi'}}
+            {'persistent':{'size':'1Gi','storageClassName':'fast'}}
+            null
+            """)
+    void anEditThatAnEarlierReleaseHasRefusedWaitsForAnotherOne(String storage) {
+        var cluster = withoutOwners(running(ONE).edited(spec(storage)));
+        var map = cluster.maps.get(0);
+        map.putDataItem("format", "2");
+        assertThat(cluster.steps()).singleElement().asString().contains("refused-generation=1", "storage-edits=true");
+        map.getMetadata()
+                .putAnnotationsItem(BootstrapRecord.REFUSED, "1")
+                .putAnnotationsItem(BootstrapRecord.STORAGE_EDITS, "true");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.message("SpecAccepted")).contains("an earlier release", "spec.storage");
+        cluster.generation = 2;
+        assertThat(cluster.steps()).isNotEmpty();
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
+    }
+}

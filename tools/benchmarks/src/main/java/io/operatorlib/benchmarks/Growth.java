@@ -133,11 +133,16 @@ public final class Growth {
         return names;
     }
 
+    /** A restart, because the simulated API server wakes the watch of each namespace at each write. */
     private static void namedNamespaces(Stage stage, int size) {
         var names = namespaces(stage, size, 5);
-        stage.begin();
-        stage.start(operator(pages()).namespaces(names).skipForbiddenNamespaces());
+        var first = stage.start(operator(pages()));
         stage.awaitStatuses(5 * size);
+        first.crash();
+        stage.begin();
+        var reconciles = new AtomicInteger();
+        stage.start(operator(counting(reconciles)).namespaces(names).skipForbiddenNamespaces());
+        stage.await(() -> reconciles.get() >= 5 * size);
     }
 
     private static void labelledNamespaces(Stage stage, int size) {

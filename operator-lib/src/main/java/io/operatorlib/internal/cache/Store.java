@@ -111,6 +111,13 @@ public final class Store {
         }
     }
 
+    /** The objects of one namespace, ordered by key. */
+    public List<StoredObject> in(String namespace) {
+        synchronized (lock) {
+            return List.copyOf(objects.subMap(new ResourceKey(namespace, ""), new ResourceKey(namespace + "\0", "")).values());
+        }
+    }
+
     /** The objects with an owner reference to this UID, ordered by key. */
     public List<StoredObject> ownedBy(String uid) {
         synchronized (lock) {

@@ -135,12 +135,10 @@ final class EventMapper<S, T> {
     /** A namespace has entered or left the selection. The reconcile of a resource that has left it discards its state. */
     void selectionChanged(Caches caches, String namespace) {
         if (begun) {
-            for (StoredObject object : caches.of(state.observer.primary()).all()) {
-                if (object.key().namespace().equals(namespace)) {
-                    reasons.note(object.key(), "the labels of its namespace have changed");
-                    state.repeatedWrites.changed(object.key());
-                    wake(object.key());
-                }
+            for (StoredObject object : caches.of(state.observer.primary()).in(namespace)) {
+                reasons.note(object.key(), "the labels of its namespace have changed");
+                state.repeatedWrites.changed(object.key());
+                wake(object.key());
             }
         }
     }

@@ -174,6 +174,8 @@ public final class Growth {
         for (int i = 0; i < 5; i++) {
             var gap = new ApiFault.SkipEvents();
             process.begin(gap);
+            String edit = "{\"metadata\":{\"labels\":{\"gap\":\"g" + i + "\"}}}";
+            stage.user.mergePatch(Stage.PAGES, new ResourceKey("default", "p0"), Json.parse(edit), "user");
             stage.await(() -> true);
             process.end(gap);
             stage.await(() -> true);

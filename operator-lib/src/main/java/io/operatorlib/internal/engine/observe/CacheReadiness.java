@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.Set;
 import io.operatorlib.internal.cache.Informer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,13 +25,13 @@ public final class CacheReadiness {
     private static final int WARN_EVERY_SECONDS = 30;
 
     private final Caches caches;
-    private final List<String> skippable;
+    private final Set<String> skippable;
     private volatile Map<Informer, Long> relists = Map.of();
 
     /** @param skippable the namespaces without which the operator works */
     public CacheReadiness(Caches caches, List<String> skippable) {
         this.caches = caches;
-        this.skippable = List.copyOf(skippable);
+        this.skippable = Set.copyOf(skippable);
     }
 
     @FunctionalInterface

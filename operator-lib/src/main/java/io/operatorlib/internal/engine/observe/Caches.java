@@ -223,12 +223,14 @@ public final class Caches {
     public static final class KindCache {
         private final WatchSelector selector;
         private final List<Informer> informers;
+        private final Map<String, List<Informer>> byNamespace;
         private final Map<Informer, Contents> contents; // empty if the informers keep all content
 
         private KindCache(WatchSelector selector, List<Informer> informers, Map<Informer, Contents> contents) {
             this.contents = contents;
             this.selector = selector;
             this.informers = List.copyOf(informers);
+            this.byNamespace = informers.stream().collect(Collectors.groupingBy(informer -> informer.query().namespace()));
         }
 
         public WatchSelector selector() {
@@ -251,12 +253,8 @@ public final class Caches {
 
         /** Null if the content of all objects is kept. */
         @Nullable Contents contents(ResourceKey key) {
-            for (Informer informer : informers) {
-                if (covers(informer, key)) {
-                    return contents.get(informer);
-                }
-            }
-            return null;
+            List<Informer> covering = covering(key.namespace());
+            return covering.isEmpty() ? null : contents.get(covering.get(0));
         }
 
         /** Drops the content of an object, unless a reader needs that of all. */
@@ -269,15 +267,19 @@ public final class Caches {
 
         /** The object with this key, perhaps {@linkplain StoredObject#hasContent without its content}. */
         public Optional<StoredObject> get(ResourceKey key) {
-            return informers.stream()
-                    .filter(informer -> covers(informer, key))
+            return covering(key.namespace()).stream()
                     .flatMap(informer -> informer.store().get(key).stream())
                     .findFirst();
         }
 
-        /** The objects with an owner of this UID, ordered by key. */
-        public List<StoredObject> ownedBy(String uid) {
-            return sorted(informers.stream().flatMap(informer -> informer.store().ownedBy(uid).stream()));
+        /** The objects with this owner, ordered by key. Those of an owner in a namespace can only be there. */
+        public List<StoredObject> ownedBy(ResourceKey owner, String uid) {
+            return sorted(near(owner).stream().flatMap(informer -> informer.store().ownedBy(uid).stream()));
+        }
+
+        /** The objects of one namespace, ordered by key. */
+        public List<StoredObject> in(String namespace) {
+            return sorted(covering(namespace).stream().flatMap(informer -> informer.store().in(namespace).stream()));
         }
 
         /** All objects, ordered by key. */
@@ -285,30 +287,30 @@ public final class Caches {
             return sorted(informers.stream().flatMap(informer -> informer.store().all().stream()));
         }
 
-        /** Tells whether the API server serves the kind, as far as it is known. */
-        public boolean served() {
-            return informers.stream().noneMatch(informer -> informer.health().absent());
+        /** Tells whether the API server serves the kind, as far as it is known for a resource. */
+        public boolean served(ResourceKey resource) {
+            return near(resource).stream().noneMatch(informer -> informer.health().absent());
         }
 
         /** Tells whether the namespace of this key is watched. */
         public boolean covers(ResourceKey key) {
-            return informers.stream().anyMatch(informer -> covers(informer, key));
+            return !covering(key.namespace()).isEmpty();
         }
 
         /** Tells whether this cache shows a write, as {@link io.operatorlib.internal.cache.Store#reflects} does. */
         public boolean reflects(ResourceKey key, String version, long repliedAt) {
-            return informers.stream()
-                    .filter(informer -> covers(informer, key))
+            return covering(key.namespace()).stream()
                     .allMatch(informer -> informer.store().reflects(version, repliedAt));
         }
 
-        private boolean covers(Informer informer, ResourceKey key) {
-            String namespace = informer.query().namespace();
+        private List<Informer> covering(String namespace) {
             // an object without a namespace is of a cluster-scoped kind, whatever was assumed of it
-            return namespace.isEmpty()
-                    || !selector.kind().namespaced()
-                    || key.namespace().isEmpty()
-                    || namespace.equals(key.namespace());
+            return namespace.isEmpty() || byNamespace.containsKey("") ? informers : byNamespace.getOrDefault(namespace, List.of());
+        }
+
+        /** The informer of a resource's namespace; all, if a selection names another one. */
+        private List<Informer> near(ResourceKey resource) {
+            return byNamespace.getOrDefault(resource.namespace(), informers);
         }
 
         private static List<StoredObject> sorted(Stream<StoredObject> objects) {

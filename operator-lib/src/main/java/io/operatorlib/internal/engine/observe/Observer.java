@@ -116,7 +116,7 @@ public final class Observer<S, T> {
                 .lastOutcome(lastOutcome)
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());
-        controller.owned().forEach(selection -> addOwned(builder, selection, stored.uid()));
+        controller.owned().forEach(selection -> addOwned(builder, selection, stored));
         watched.forEach(objects -> addWatched(builder, objects, resource, stored));
         controller
                 .observations()
@@ -125,18 +125,18 @@ public final class Observer<S, T> {
     }
 
     private <C extends KubernetesObject, V> void addOwned(
-            Observed.Builder<S, T> builder, Selection<C, V> selection, String uid) {
+            Observed.Builder<S, T> builder, Selection<C, V> selection, StoredObject owner) {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
-        List<V> children = cache.ownedBy(uid).stream()
+        List<V> children = cache.ownedBy(owner.key(), owner.uid()).stream()
                 .flatMap(child -> cache.withContent(child).stream())
-                .filter(child -> child.owners().contains(uid))
+                .filter(child -> child.owners().contains(owner.uid()))
                 .map(child -> reader.object(selection, child))
                 .toList();
         wholeKind(selection)
                 .ifPresentOrElse(
                         kind -> builder.owned(kind, Observer.<C>same(children)),
                         () -> builder.owned(selection.seenAs(), children));
-        noteServed(builder, selection, cache);
+        noteServed(builder, selection, owner);
     }
 
     private static <C extends KubernetesObject> Optional<ObjectKind<C>> wholeKind(Selection<C, ?> selection) {
@@ -148,8 +148,8 @@ public final class Observer<S, T> {
         return (List<C>) objects;
     }
 
-    private static void noteServed(Observed.Builder<?, ?> builder, Selection<?, ?> selection, Caches.KindCache cache) {
-        if (!cache.served()) {
+    private void noteServed(Observed.Builder<?, ?> builder, Selection<?, ?> selection, StoredObject resource) {
+        if (!caches.of(WatchSelector.of(selection)).served(resource.key())) {
             KindRef kind = KindRef.of(selection);
             builder.notServed(UntypedKind.of(kind.apiVersion(), kind.kind()));
         }
@@ -166,7 +166,7 @@ public final class Observer<S, T> {
                 .ifPresentOrElse(
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),
                         () -> builder.watched(selection.seenAs(), concerning));
-        noteServed(builder, selection, caches.of(WatchSelector.of(selection)));
+        noteServed(builder, selection, stored);
     }
 
     /** The watched objects, by their types. */

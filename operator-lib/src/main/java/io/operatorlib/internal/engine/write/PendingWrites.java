@@ -138,6 +138,7 @@ public final class PendingWrites {
     }
 
     private synchronized void remove(ResourceKey resource, ObjectRef target) {
+        stopAwaiting(resource, target);
         pending.computeIfPresent(resource, (any, open) -> {
             open.remove(target);
             return open.isEmpty() ? null : open;
@@ -149,15 +150,18 @@ public final class PendingWrites {
         var open = snapshot(resource);
         // registered before the check, so that an event that arrives in between is not missed
         awaitEvents(resource, open.keySet());
-        open.entrySet().removeIf(entry -> seen(entry.getKey(), entry.getValue()));
+        var shown = open.entrySet().stream()
+                .filter(entry -> seen(entry.getKey(), entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        shown.forEach(open::remove);
         synchronized (this) {
+            shown.forEach(target -> stopAwaiting(resource, target));
             if (!open.isEmpty()) {
                 pending.put(resource, open);
                 return false;
             }
             pending.remove(resource);
-            awaitingEvents.values().forEach(resources -> resources.remove(resource));
-            awaitingEvents.values().removeIf(Set::isEmpty);
         }
         return true;
     }
@@ -165,6 +169,13 @@ public final class PendingWrites {
     private synchronized void awaitEvents(ResourceKey resource, Set<ObjectRef> targets) {
         targets.forEach(target ->
                 awaitingEvents.computeIfAbsent(target, any -> new TreeSet<>()).add(resource));
+    }
+
+    private synchronized void stopAwaiting(ResourceKey resource, ObjectRef target) {
+        awaitingEvents.computeIfPresent(target, (any, resources) -> {
+            resources.remove(resource);
+            return resources.isEmpty() ? null : resources;
+        });
     }
 
     /** Handles an event, and returns the resources that waited for its object. */
@@ -182,6 +193,7 @@ public final class PendingWrites {
 
     /** Forgets a resource that no longer exists. */
     public synchronized void forget(ResourceKey resource) {
+        snapshot(resource).keySet().forEach(target -> stopAwaiting(resource, target));
         pending.remove(resource);
     }
 

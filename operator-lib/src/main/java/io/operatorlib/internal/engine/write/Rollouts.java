@@ -46,7 +46,7 @@ final class Rollouts {
                     .filter(child -> Owners.include(child, owner) && selector.matches(child) && behind(child));
             Stream<JsonObject> rolling = !workload
                     ? Stream.empty()
-                    : caches.of(selector).ownedBy(owner).stream()
+                    : caches.of(selector).ownedBy(attempt.key(), owner).stream()
                             .filter(StoredObject::hasContent)
                             .filter(child ->
                                     !child.broken() && !child.deleting() && selector.seenAs() == JsonObject.class)

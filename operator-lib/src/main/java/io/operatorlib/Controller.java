@@ -252,13 +252,28 @@ public record Controller<S, T>(
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with a deadline for each poll. */
     public <E> Controller<S, T> polls(
             Class<E> type, Duration interval, Duration deadline, ExternalStateSource<S, T, E> source) {
-        return polling(DeprecatedTypes.storedSource(type, seen -> interval, deadline, source));
+        return polls(type, seen -> interval, deadline, source);
     }
 
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with an interval that depends on the resource. */
     public <E> Controller<S, T> polls(
             Class<E> type, Function<Observed<S, T>, Duration> interval, ExternalStateSource<S, T, E> source) {
-        return polling(DeprecatedTypes.storedSource(type, interval, OBSERVATION_DEADLINE, source));
+        return polls(type, interval, OBSERVATION_DEADLINE, source);
+    }
+
+    /**
+     * As {@link #polls(Class, Function, ExternalStateSource)}, with a deadline for each poll.
+     *
+     * <pre>{@code
+     * controller.polls(Checksum.class, seen -> seen.spec().checkInterval(), Duration.ofMinutes(5), checksums::compute)
+     * }</pre>
+     */
+    public <E> Controller<S, T> polls(
+            Class<E> type,
+            Function<Observed<S, T>, Duration> interval,
+            Duration deadline,
+            ExternalStateSource<S, T, E> source) {
+        return polling(DeprecatedTypes.storedSource(type, interval, deadline, source));
     }
 
     /**

@@ -138,6 +138,11 @@ public interface Etcd {
         throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not change versions");
     }
 
+    /** The hashes of a voting member's data. */
+    default EtcdIntegrity integrity(Endpoint member) {
+        throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not compare members");
+    }
+
     /** The users and roles of the cluster of a voting member, which runs etcd 3.5 or later. */
     default EtcdAuth auth(Endpoint ask) {
         throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not manage users");

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -53,6 +54,7 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                                 .orElse(ExternalState.Cause.of(ExternalState.Cause.Type.NOT_POLLED)))
                 .externalState(ClusterVersion.class, ExternalState.unknown("this reconciler does not change versions"))
                 .externalState(NamedSecrets.class, ExternalState.known(NamedSecrets.NONE))
+                .externalState(Comparison.class, ExternalState.unknown("this reconciler does not compare members"))
                 .externalState(Survivors.class, ExternalState.known(Survivors.NONE))
                 .lastOutcome(seen.lastOutcome())
                 .now(seen.now())

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.etcd.internal.cluster.client.IntegrityClient;
 import static io.operatorlib.etcd.internal.cluster.client.EtcdErrors.call;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -359,6 +360,11 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
     @Override
     public EtcdAuth auth(Endpoint ask) {
         return new AuthClient(channels.of(target(ask)), READ_DEADLINE);
+    }
+
+    @Override
+    public EtcdIntegrity integrity(Endpoint member) {
+        return new IntegrityClient(channels.of(target(member)), READ_DEADLINE);
     }
 
     /** The number of cached connections. */

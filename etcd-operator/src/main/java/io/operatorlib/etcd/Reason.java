@@ -75,7 +75,9 @@ public enum Reason {
     /** The operator gets no answer from members that are ready, or cannot read its credentials. Their state is unknown. */
     NOT_OBSERVED("NotObserved"),
     /** All voting members serve, and one of them is being replaced by a member on another node or in another zone. */
-    SPREADING("Spreading");
+    SPREADING("Spreading"),
+    /** The data of the members differs, and the operator cannot tell which is right, or may not replace the others. */
+    DATA_DIFFERS("DataDiffers");
 
     private final String code;
 

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -60,6 +62,7 @@ final class EtcdArchitectureTest {
         BACKUP("internal.backup"),
         RESTORE("internal.restore"),
         TAKE_BACK("internal.takeback"),
+        INTEGRITY("internal.integrity"),
         // the public package backup has only the types in the signatures of the public conversions
         COREOS("internal.coreos", "legacy", "backup"),
         COMPOSITION("internal.reconcile", "internal.operator");
@@ -86,6 +89,7 @@ final class EtcdArchitectureTest {
             Part.BACKUP, Set.of(Part.CORE),
             Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM),
             Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP),
+            Part.INTEGRITY, Set.of(Part.CORE),
             Part.COREOS, Set.of(Part.CORE),
             Part.COMPOSITION, Set.of(Part.values()));
 
@@ -213,6 +217,8 @@ final class EtcdArchitectureTest {
                         MembershipActionHandler.class,
                         RestoredMember.class,
                         Survivors.class,
+                        ComparisonObserver.class,
+                        DisarmCorrupt.class,
                         Users.class,
                         JetcdEtcd.class)))
                 .should()

@@ -103,7 +103,7 @@ public final class AppliedState {
         return downgradeTo;
     }
 
-    long revision() {
+    public long revision() {
         return revision;
     }
 }

@@ -18,6 +18,18 @@ public final class DataDir {
     /** Whether its log has an entry of a health check by etcd 3.4, on which 3.6 and later panic when they start. */
     private boolean checked;
 
+    /** What a changed byte adds to the hash of its keys; 0 if they are intact. */
+    private int damage;
+
+    public int damage() {
+        return damage;
+    }
+
+    /** Changes a byte of a value, which etcd does not notice. */
+    public void damage(int how) {
+        damage = how;
+    }
+
     boolean isChecked() {
         return checked;
     }
@@ -58,6 +70,7 @@ public final class DataDir {
         commit = other.commit;
         applied = other.applied;
         poisoned = other.poisoned;
+        damage = other.damage;
     }
 
     void begin(long member, long cluster, List<LogEntry> committed) {
@@ -132,6 +145,7 @@ public final class DataDir {
     /** Copies the leader's log, and drops entries that the leader does not have. */
     void follow(DataDir leader) {
         checked |= leader.checked;
+        damage = log.isEmpty() ? leader.damage : damage; // a new member gets a copy of the leader's database
         int common = inCommonWith(leader);
         log.subList(common, log.size()).clear();
         log.addAll(leader.log.subList(common, leader.log.size()));

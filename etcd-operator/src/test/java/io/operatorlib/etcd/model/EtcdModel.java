@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.model;
 
+import io.operatorlib.etcd.model.integrity.ModelCorruption;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.auth.ModelAuth;
 import io.operatorlib.spi.Scheduler;
@@ -32,6 +33,7 @@ public final class EtcdModel {
 
     private final ModelAuth auth = new ModelAuth();
     private final Scheduler scheduler;
+    private final ModelCorruption corruption = new ModelCorruption(this);
     private final Runnable changed;
     private final EventQueue agenda;
     private final List<EtcdProcess> processes = new ArrayList<>();
@@ -376,6 +378,11 @@ public final class EtcdModel {
     /** Proposes a change at a member; returns whether it was committed. */
     public boolean propose(EtcdProcess asked, LogEntry.Change change) {
         return raft.propose(asked, change);
+    }
+
+    /** The hashes of members, and the alarm CORRUPT. */
+    public ModelCorruption corruption() {
+        return corruption;
     }
 
     /** Transfers leadership; returns whether that succeeded. */

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.model;
 
+import java.util.function.Function;
+import io.operatorlib.etcd.EtcdIntegrity;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
@@ -113,7 +115,7 @@ public final class ModelEtcdClient implements Etcd {
                     return new Membership.Silent("it has not caught up with the leader");
                 }
                 return peer.learner() || model.canRead(process.get())
-                        ? new Membership.Serving(process.get().release.toString(), List.of())
+                        ? new Membership.Serving(process.get().release.toString(), model.corruption().errors())
                         : new Membership.Silent("no read by quorum within " + TIME_OUT);
             }
         }
@@ -229,6 +231,32 @@ public final class ModelEtcdClient implements Etcd {
                 String what = "etcd " + change.toString().replaceAll(":[0-9a-f]{56}", "");
                 ModelEtcdClient.this.change(
                         what, ask, atMost, asked -> model.auth().change(change, atMost));
+            }
+        };
+    }
+
+    @Override
+    public EtcdIntegrity integrity(Endpoint member) {
+        return new EtcdIntegrity() {
+            @Override
+            public long revision() {
+                return read("revision", asked -> model.corruption().revision(asked));
+            }
+
+            @Override
+            public Hash hash(long revision, Duration atMost) {
+                return read("hash", asked -> model.corruption().hash(asked, revision));
+            }
+
+            private <R> R read(String what, Function<Optional<EtcdProcess>, R> question) {
+                sleep(ROUND_TRIP);
+                model.auth().requireRoot(logins);
+                return ports.call("etcd " + what, () -> question.apply(model.atClientUrl(member.clientUrl())));
+            }
+
+            @Override
+            public void disarm(Duration atMost) {
+                change("etcd disarm CORRUPT", member, atMost, asked -> model.corruption().disarm());
             }
         };
     }

@@ -78,6 +78,12 @@ class EtcdChaosTest {
     }
 
     @Test
+    void theReplacementOfCorruptMembersRecoversFromFaults() {
+        var chaos = seeds(8).faults(5).edits(1).over(Duration.ofMinutes(2));
+        System.out.println(chaos.play(EtcdScenarios.corrupted(role).quietFor(QUIET)).line());
+    }
+
+    @Test
     void aRestoreRecoversFromFaults() {
         var chaos = seeds(8).faults(4).edits(1).over(Duration.ofMinutes(1));
         System.out.println(chaos.play(RestoreScenario.of(role).quietFor(QUIET)).line());

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.sim;
 
+import io.operatorlib.testing.Sim;
+import java.util.random.RandomGenerator;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Fault;
@@ -105,6 +107,38 @@ final class EtcdScenarios {
                 .fault(EtcdFaults.aNode())
                 .fault(EtcdFaults.hibernation())
                 .fault(eviction());
+    }
+
+    /** A cluster of three or five in which the data of one member at a time changes, and etcd may notice it. */
+    static ChaosScenario<TestCluster> corrupted(InstallManifestRbac role) {
+        var scenario = ChaosScenario.ofFixture(
+                        "etcd-corrupted", sim -> new TestCluster(sim, role).withBudgets(), TestCluster::kubernetes)
+                .setup((sim, cluster, choice) -> {
+                    cluster.editSpec("maintenance", "{\"corruptionCheck\":{\"intervalSeconds\":20}}");
+                    cluster.create(3);
+                    cluster.converges(3);
+                    damage(sim, cluster, choice);
+                })
+                .eventually(
+                        "no member is corrupt, and there is no alarm",
+                        cluster -> cluster.isComplete()
+                                && cluster.model().corruption().damaged().isEmpty()
+                                && !cluster.model().corruption().hasAlarm());
+        return EtcdFaults.ofProcesses(sizes(scenario, 3, 5))
+                .fault(Fault.once("a byte of a database changes", Fault.Kind.PODS, EtcdScenarios::damage));
+    }
+
+    /** The alarm may name any member, or none. */
+    private static void damage(Sim sim, TestCluster cluster, RandomGenerator choice) {
+        var corruption = cluster.model().corruption();
+        var members = cluster.model().running(process -> true);
+        if (!cluster.canLoseOne() || members.size() != cluster.size() || !corruption.damaged().isEmpty()) {
+            return;
+        }
+        members.get(choice.nextInt(members.size())).dir.damage(choice.nextInt(1, 1000));
+        if (choice.nextBoolean()) {
+            corruption.raiseAlarm(choice.nextBoolean() ? 0 : members.get(choice.nextInt(members.size())).id());
+        }
     }
 
     /** A cluster whose volumes grow, shrink, change their class, and come and go. */

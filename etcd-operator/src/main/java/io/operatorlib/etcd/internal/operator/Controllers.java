@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.operator;
 
+import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
+import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -73,6 +76,7 @@ public final class Controllers {
         if (readsNodes) {
             controller = controller.watches(NodeView.SELECTION, (cluster, node) -> true);
         }
+        var comparisons = new ComparisonObserver(etcd);
         var clusters = image.watchedBy(controller
                         .owns(Selection.of(V1Pod.class).withLabel(Labels.MEMBER).transform(PodView.class, PodView::of))
                         .owns(Labels.select(V1ConfigMap.class))
@@ -88,6 +92,8 @@ public final class Controllers {
                         .polls(ClusterVersion.class, VersionObserver::interval, new VersionObserver(etcd))
                         .polls(Survivors.class, Survivors.Observer::interval, new Survivors.Observer(etcd))
                         .polls(Users.class, Users.Observer::interval, new Users.Observer(etcd))
+                        .polls(Comparison.class, comparisons::interval, ComparisonObserver.DEADLINE, comparisons)
+                        .handles(DisarmCorrupt.class, new DisarmCorrupt.Handler(etcd))
                         .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
                         .handles(EtcdAct.class, new MembershipActionHandler(etcd))
                         .handles(RestoredMember.class, new RestoredMember.Handler(etcd))

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.integrity.IntegritySteps;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalState;
@@ -79,7 +81,7 @@ public final class ClusterReconciler {
             return new StatusReport(seen, inventory, core.after(seen), nodes)
                     .plan(); // its Secrets may not be its own yet
         }
-        var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, core);
+        var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, IntegritySteps.with(seen, core));
         var next = VolumeExpansion.with(seen, inventory, ClaimUpkeep.with(seen, UserSteps.with(seen, ofMembers).after(seen)));
         if (next.reason() == Reason.ASKING) {
             return next.plan();
@@ -140,7 +142,7 @@ public final class ClusterReconciler {
             return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
                     .orElse(paused);
         }
-        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new);
+        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen));
         var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();

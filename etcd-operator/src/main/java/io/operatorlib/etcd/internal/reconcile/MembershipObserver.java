@@ -77,6 +77,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
                     QUORUM_LOST,
                     FOREIGN_MEMBER,
                     MEMBER_COMPLAINS,
+                    DATA_DIFFERS,
                     AUTHENTICATION_ENABLED,
                     SNAPSHOT_PENDING,
                     EARLIER_DATA,

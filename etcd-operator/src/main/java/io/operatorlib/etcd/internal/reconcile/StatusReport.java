@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
@@ -98,7 +99,12 @@ final class StatusReport {
                 RolloutReport.of(next).orElse(null),
                 encryption.expiry(),
                 null,
-                null);
+                corruptMembers());
+    }
+
+    private @Nullable List<String> corruptMembers() {
+        var names = CorruptMembers.of(seen).among(next.record().map(BootstrapRecord::formed).orElse(List.of()));
+        return names.isEmpty() ? null : names;
     }
 
     private String phase() {
@@ -112,6 +118,7 @@ final class StatusReport {
             case ETCD_UNREACHABLE, NOT_OBSERVED, AUTHENTICATION_ENABLED -> "Unknown";
             case MEMBER_SILENT,
                     MEMBER_COMPLAINS,
+                    DATA_DIFFERS,
                     TOO_FEW_HEALTHY,
                     FOREIGN_MEMBER,
                     LEADER_UNSETTLED,

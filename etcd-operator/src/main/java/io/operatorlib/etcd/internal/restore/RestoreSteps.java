@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.restore;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -216,10 +217,11 @@ public final class RestoreSteps {
         return persistent || !spec.isUndoable() || spec.member() != null ? List.of() : serving();
     }
 
-    /** The voting members that serve, the leader first. */
+    /** The voting members that serve and are not corrupt, the leader first. */
     private List<String> serving() {
         return next.members().stream()
                 .filter(member -> member.state() == MemberState.VOTER_SERVING)
+                .filter(member -> !CorruptMembers.of(seen).isOutvoted(member.name()))
                 .sorted(Comparator.comparing(member -> !member.leader()))
                 .map(Member::name)
                 .toList();

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.integrity.Comparison;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -65,15 +66,16 @@ public final class ClusterFixture {
     public final Map<String, V1Pod> pods = new TreeMap<>();
     public final Map<String, V1PersistentVolumeClaim> claims = new TreeMap<>();
     public final List<V1ConfigMap> maps = new ArrayList<>();
+    public ExternalState<Comparison> comparison = ExternalState.unknown("the members were not compared");
     public Survivors survivors = Survivors.NONE;
     public final List<RestoreRequest> requests = new ArrayList<>();
     final List<CoreOsOperator> coreOsOperators = new ArrayList<>();
     final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
-    final Map<String, String> releases = new TreeMap<>();
+    public final Map<String, String> releases = new TreeMap<>();
     final List<NodeView> nodes = new ArrayList<>();
     public long generation = 1;
     public Instant now = NOW;
-    List<String> alarms = List.of();
+    public List<String> alarms = List.of();
     public ExternalState<Membership> membership = ExternalState.unknown("no member serves");
     private ExternalState.Cause whyNoMembership = ExternalState.Cause.of(ExternalState.Cause.Type.TIMEOUT);
     public ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
@@ -199,6 +201,7 @@ public final class ClusterFixture {
                 .externalState(Membership.class, membership, whyNoMembership)
                 .externalState(ClusterVersion.class, version)
                 .externalState(NamedSecrets.class, named, whyNoSecrets)
+                .externalState(Comparison.class, comparison)
                 .externalState(Survivors.class, ExternalState.known(survivors))
                 .lastOutcome(lastOutcome)
                 .now(now)

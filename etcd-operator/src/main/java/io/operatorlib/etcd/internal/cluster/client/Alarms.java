@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.client;
 
+import java.util.List;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -16,6 +17,8 @@ import java.util.stream.Collectors;
 public final class Alarms {
     /** The status of a member has its alarms among its errors, as {@code AlarmMember} messages in Protobuf's text format. */
     private static final Pattern ALARM = Pattern.compile("\\balarm:\\s*(NOSPACE|CORRUPT)\\b");
+
+    private static final Pattern MEMBER_ID = Pattern.compile("\\bmemberID:\\s*([0-9]+)");
 
     /** The types of alarms, by etcd's names. */
     public enum Type {
@@ -35,6 +38,18 @@ public final class Alarms {
                 .filter(Matcher::find)
                 .map(alarm -> Type.valueOf(alarm.group(1)))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The IDs in the alarms of a type that a member reports; 0 for an alarm that names no member. */
+    public static List<Long> named(Membership.Member member, Type type) {
+        if (!(member.health() instanceof Membership.Serving serving)) {
+            return List.of();
+        }
+        return serving.errors().stream()
+                .filter(error -> ALARM.matcher(error).results().anyMatch(alarm -> type.name().equals(alarm.group(1))))
+                .map(MEMBER_ID::matcher)
+                .map(id -> id.find() ? Long.parseUnsignedLong(id.group(1)) : 0L)
+                .toList();
     }
 
     /**

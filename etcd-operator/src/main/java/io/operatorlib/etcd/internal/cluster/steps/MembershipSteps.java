@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -165,7 +166,7 @@ final class MembershipSteps {
         var act = new EtcdAct.Remove(membership.clusterId(), membership.ids(), member.id(), member.name(), lost);
         String why = member.state() == MemberState.VOTER_LOST || member.state() == MemberState.LEARNER_LOST
                 ? "its data is lost"
-                : "it is not needed";
+                : CorruptMembers.of(seen).isOutvoted(member.name()) ? "its data is corrupt" : "it is not needed";
         return changing(
                 plan.run(act).event("MemberRemoved", "removed " + member.name() + ": " + why),
                 "removing " + member.name() + ": " + why);

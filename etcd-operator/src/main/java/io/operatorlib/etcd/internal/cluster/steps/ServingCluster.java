@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -50,6 +51,8 @@ public final class ServingCluster {
     private final InitialData initialData;
     private final List<NodeView> nodes;
     private final LostMembers lost;
+    private final CorruptionRules corruption;
+    private final boolean comparing;
     private final Spreading spreading;
 
     /** The rollout of the spec, without the move of a member. */
@@ -75,6 +78,8 @@ public final class ServingCluster {
         this.nodes = nodes;
         this.lost = new LostMembers(inventory, record, membership);
         this.members = lost.marked(inventory.members(membership, target.template()));
+        this.corruption = new CorruptionRules(CorruptMembers.of(seen), seen.spec(), members);
+        this.comparing = extensions.comparing();
         var present = members.stream().filter(member -> !hangs(member)).toList();
         this.declared = templates.rollout(present, target, membership);
         boolean mayMove = target.isActive() && !declared.isUnderWay() && !isCorrupt() && canGrow();
@@ -122,13 +127,17 @@ public final class ServingCluster {
     }
 
     private NextSteps decided() {
-        int size = canGrow() ? rollout.size(SpecCheck.size(seen.spec())) : sizeWithoutAuthority();
+        int wanted = canGrow() ? rollout.size(SpecCheck.size(seen.spec())) : sizeWithoutAuthority();
+        int size = corruption.removes() ? membership.voters().size() - 1 : wanted;
         var rolloutSteps = new RolloutSteps(seen, inventory, record, membership, target);
         var handOver = rollout.beforeRemoval(size);
-        if (handOver.isPresent()) {
+        if (handOver.isPresent() && !corruption.applies()) {
             return rolloutSteps.of(base(size, false), handOver.get());
         }
-        var decision = Planner.plan(rollout.members(), size);
+        var decision = corruption.instead(Planner.plan(rollout.members(), wanted));
+        if (comparing && beginsAChange(decision)) {
+            return NextSteps.waiting(base(size, false), Reason.CHANGING, "comparing the data of the members first");
+        }
         if (decision instanceof Decision.Settled) {
             if (gate.holds(target) && !isCorrupt()) {
                 return rolloutSteps.of(gate.requested(base(size, false)), gate.waiting());
@@ -169,6 +178,11 @@ public final class ServingCluster {
                         initialData,
                         spreading.active())
                 .of(base(size, false), move);
+    }
+
+    private boolean beginsAChange(Decision decision) {
+        return decision.equals(new Decision.Do(new Move.CreateCandidate()))
+                || (decision instanceof Decision.Settled && rollout.isUnderWay());
     }
 
     /** Tells whether a new member can get a certificate that the others trust. */
@@ -250,7 +264,7 @@ public final class ServingCluster {
 
     /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
     private boolean isCorrupt() {
-        return membership.members().stream()
+        return corruption.applies() || membership.members().stream()
                 .anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
     }
 
@@ -260,13 +274,13 @@ public final class ServingCluster {
                 .collect(Collectors.joining("; "));
     }
 
-    /** The client Service selects pods by this label, so that clients reach voting members only. */
+    /** The client Service selects pods by this label, so that clients reach only voting members, and no corrupt one. */
     private Plan<ClusterStatus> labelled(Plan<ClusterStatus> before) {
         var plan = inventory.labelled(before);
         for (var member : members) {
             var pod = inventory.pods().get(member.name());
             if (pod != null && !pod.terminating()) {
-                String role = member.state().voter() ? Labels.VOTER : null;
+                String role = member.state().voter() && !corruption.corrupt().isOutvoted(member.name()) ? Labels.VOTER : null;
                 var joined = joined(member, pod);
                 plan = pod.annotations().entrySet().containsAll(joined.entrySet())
                         ? plan.label(pod.named(), Labels.ROLE, role)

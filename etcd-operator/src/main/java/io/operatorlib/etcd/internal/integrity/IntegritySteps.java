@@ -1,0 +1,142 @@
+package io.operatorlib.etcd.internal.integrity;
+
+import io.operatorlib.Condition;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.CorruptionCheck;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import io.operatorlib.etcd.internal.integrity.Comparison.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Turns a {@link Comparison} into the record of {@link CorruptMembers}, on which the core acts, and reports it.
+ *
+ * <p><b>Flow.</b> A finding is recorded → the core removes the corrupt members → the others are compared again, and the alarm is
+ * cleared → new members join, and are compared → the record is deleted.
+ *
+ * <p><b>Guarantees.</b> The alarm is cleared only after a member has been removed, and all others have the same hash. The member
+ * that an alarm names is not believed: etcd's periodic check blames a follower when the leader is corrupt.
+ */
+public final class IntegritySteps {
+    private static final String CONDITION = "DataConsistent";
+
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final CorruptMembers recorded;
+    private final boolean enabled;
+
+    private IntegritySteps(Observed<ClusterSpec, ClusterStatus> seen) {
+        this.seen = seen;
+        this.recorded = CorruptMembers.of(seen);
+        this.enabled = CorruptionCheck.of(seen.spec()).isEnabled();
+    }
+
+    /** @param next what the cluster needs besides */
+    public static NextSteps with(Observed<ClusterSpec, ClusterStatus> seen, NextSteps next) {
+        var record = next.record().filter(BootstrapRecord::hasFormed);
+        if (record.isEmpty()) {
+            return next;
+        }
+        var steps = new IntegritySteps(seen);
+        var voters = Voters.of(seen);
+        var plan = next.reason() == Reason.PAUSED
+                ? Plan.<ClusterStatus>withoutStatus()
+                : voters.map(steps::plan).orElseGet(Plan::withoutStatus);
+        var condition = steps.condition(voters.map(Voters::names).orElse(record.get().formed()), voters);
+        return next.withPlan(plan.and(next.plan()).condition(condition));
+    }
+
+    /** The last comparison, if it is of these members. */
+    private Optional<Comparison> current(Voters voters) {
+        return seen.externalState(Comparison.class).known().filter(last -> last.voters().equals(voters.names()));
+    }
+
+    private Plan<ClusterStatus> plan(Voters voters) {
+        if (!enabled) {
+            return stored(CorruptMembers.NONE);
+        }
+        var comparison = current(voters).orElse(Comparison.NONE);
+        if (comparison.differs()) {
+            return found(comparison);
+        }
+        return comparison.verdict() == Verdict.SAME ? agreed(voters, comparison) : Plan.withoutStatus();
+    }
+
+    private Plan<ClusterStatus> found(Comparison comparison) {
+        boolean repeated = !recorded.names().isEmpty() && !recorded.names().containsAll(comparison.differing());
+        var found = new CorruptMembers(
+                comparison.differing(),
+                comparison.verdict() == Verdict.MINORITY_DIFFERS,
+                recorded.repeats() + (repeated ? 1 : 0));
+        return stored(found).warningEvent("CorruptionFound", found.describe(seen.spec(), comparison.voters()));
+    }
+
+    private Plan<ClusterStatus> agreed(Voters voters, Comparison comparison) {
+        var removed = recorded.names().stream()
+                .filter(name -> !voters.names().contains(name))
+                .toList();
+        if (!voters.alarmed() && voters.names().size() >= SpecCheck.size(seen.spec())) {
+            return stored(CorruptMembers.NONE);
+        }
+        var plan = stored(removed.isEmpty() ? CorruptMembers.NONE : new CorruptMembers(removed, recorded.majority(), recorded.repeats()));
+        return mayDisarm(voters) && comparison.alarmed()
+                ? plan.run(new DisarmCorrupt(voters.membership().clusterId(), voters.names()))
+                        .event("AlarmCleared", "cleared the alarm CORRUPT: a member was removed, and the others have the same data")
+                : plan;
+    }
+
+    private boolean mayDisarm(Voters voters) {
+        return voters.alarmed() && (!voters.names().containsAll(recorded.names()) || voters.alarmsNameFormerMembers());
+    }
+
+    private Plan<ClusterStatus> stored(CorruptMembers corrupt) {
+        var plan = Plan.<ClusterStatus>withoutStatus();
+        return corrupt.equals(recorded) ? plan : plan.patch(BootstrapRecord.find(seen).orElseThrow(), corrupt.stored());
+    }
+
+    private Condition condition(List<String> members, Optional<Voters> voters) {
+        if (!enabled) {
+            return Condition.unknown(CONDITION, "NotCompared", "spec.maintenance.corruptionCheck.enabled is false");
+        }
+        if (!recorded.among(members).isEmpty()) {
+            return Condition.of(
+                    CONDITION, false, recorded.majority() ? "MemberCorrupt" : "NoMajority", recorded.describe(seen.spec(), members));
+        }
+        if (!recorded.names().isEmpty()) {
+            return Condition.of(
+                    CONDITION,
+                    false,
+                    "Replacing",
+                    "removed " + String.join(", ", recorded.names()) + ", whose data differed; new members join, and are compared");
+        }
+        if (members.size() == 1) {
+            return Condition.unknown(CONDITION, "NotCompared", "a single member cannot be compared with another one");
+        }
+        if (voters.filter(Voters::alarmed).isPresent()) {
+            boolean same = voters.flatMap(this::current)
+                    .filter(last -> last.verdict() == Verdict.SAME && last.alarmed())
+                    .isPresent();
+            return Condition.of(
+                    CONDITION,
+                    false,
+                    "AlarmRaised",
+                    "etcd has raised the alarm CORRUPT, and refuses writes. "
+                            + (same
+                                    ? "All members have the same keys now, so none is replaced. See the leader's log for the"
+                                            + " cause, then run etcdctl alarm disarm"
+                                    : "The members have not been compared yet"));
+        }
+        return seen.externalState(Comparison.class)
+                .known()
+                .map(Comparison::problem)
+                .filter(problem -> !problem.isEmpty())
+                .map(problem -> Condition.unknown(CONDITION, "NotCompared", "the last comparisons have failed: " + problem))
+                .orElseGet(() -> Condition.of(CONDITION, true, "NoDifferenceFound", "no comparison has found a difference"));
+    }
+}

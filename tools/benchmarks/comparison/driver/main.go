@@ -30,15 +30,19 @@ func main() {
 	n := flag.Int("n", 2000, "Gadgets")
 	phases := flag.String("phases", "cold,idle,steady,burst", "cold, idle, steady, burst; or start alone")
 	runs := flag.Int("runs", 5, "runs of phase start")
+	scenario := flag.String("scenario", "", "label in the results")
+	references := flag.String("references", "", "declared or predicate: each Gadget depends on a Secret of its name")
+	unrelated := flag.Int("unrelated", 0, "Secrets and ConfigMaps of 10 kB that concern no Gadget, half of each")
 	updates := flag.Int("updates", 300, "updates in phase steady")
 	logPath := flag.String("log", "operator.log", "the operator's output")
 	out := flag.String("out", "results.jsonl", "results, appended")
 	limit := flag.Duration("limit", 4*time.Minute, "limit of each wait")
 	flag.StringVar(&kubeconf, "kubeconfig", os.Getenv("KUBECONFIG"), "")
 	flag.Parse()
+	check(os.Unsetenv("REFERENCES"))
 	loadKubeconfig()
 	call(shared, "POST", "/api/v1/namespaces", "application/json", []byte(`{"metadata":{"name":"`+ns+`"}}`))
-	result := map[string]any{"name": *name, "n": *n, "phases": *phases, "at": time.Now().UTC().Format(time.RFC3339)}
+	result := map[string]any{"name": *name, "n": *n, "phases": *phases, "scenario": *scenario, "unrelated": *unrelated, "at": time.Now().UTC().Format(time.RFC3339)}
 	defer func() {
 		line, err := json.Marshal(result)
 		check(err)
@@ -74,6 +78,14 @@ func main() {
 	}
 
 	has := func(p string) bool { return strings.Contains(","+*phases+",", ","+p+",") }
+	if *references != "" {
+		check(os.Setenv("REFERENCES", *references))
+		parallel(*n, 16, func(_, i int) { createData(ns, "secrets", gadgetName(i), 1500) })
+	}
+	call(shared, "POST", "/api/v1/namespaces", "application/json", []byte(`{"metadata":{"name":"others"}}`))
+	parallel(*unrelated, 16, func(_, i int) {
+		createData("others", []string{"secrets", "configmaps"}[i%2], fmt.Sprintf("other-%05d", i), 7500)
+	})
 	t := time.Now()
 	parallel(*n, 16, func(_, i int) { create(i) })
 	result["create_s"] = time.Since(t).Seconds()

@@ -3,6 +3,8 @@
 package main
 
 import (
+	"crypto/rand"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -167,6 +169,15 @@ func gadgetName(i int) string { return fmt.Sprintf("gadget-%05d", i) }
 func create(i int) {
 	body := fmt.Sprintf(`{"apiVersion":"bench.example.io/v1","kind":"Gadget","metadata":{"name":%q},"spec":{"text":"v0 of %d"}}`, gadgetName(i), i)
 	must2xx(call(shared, "POST", gadgetsPath, "application/json", []byte(body)))
+}
+
+// createData creates a Secret or a ConfigMap with so many random bytes, in base64.
+func createData(namespace, resource, name string, size int) {
+	key := make([]byte, size)
+	_, err := rand.Read(key)
+	check(err)
+	body := fmt.Sprintf(`{"metadata":{"name":%q},"data":{"version":"MQ==","key":%q}}`, name, base64.StdEncoding.EncodeToString(key))
+	must2xx(call(shared, "POST", "/api/v1/namespaces/"+namespace+"/"+resource, "application/json", []byte(body)))
 }
 
 func patch(c *http.Client, i int, text string) {

@@ -10,6 +10,7 @@ import io.operatorlib.Plan;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The Gadget operator on operator-lib. The child has the Gadget's name, because the driver expects that. */
@@ -22,13 +23,13 @@ public class GadgetOperator {
       Kind.of("bench.example.io", "v1", "Gadget", GadgetSpec.class, GadgetStatus.class);
   static final AtomicLong reconciles = new AtomicLong();
 
-  /** With REFERENCES set, each Gadget depends on a Secret of the same name that it does not own. */
-  static final boolean REFERENCES = System.getenv("REFERENCES") != null;
+  /** With "declared" or "predicate", each Gadget depends on a Secret of the same name that it does not own. */
+  static final String REFERENCES = System.getenv().getOrDefault("REFERENCES", "");
 
   static Plan<GadgetStatus> reconcile(Observed<GadgetSpec, GadgetStatus> seen) {
     reconciles.incrementAndGet();
     var data = new HashMap<>(Map.of("text", seen.spec().text()));
-    if (REFERENCES) {
+    if (!REFERENCES.isEmpty()) {
       for (V1Secret secret : seen.watched(V1Secret.class)) {
         data.put("secret", new String(secret.getData().get("version"), StandardCharsets.UTF_8));
       }
@@ -50,7 +51,9 @@ public class GadgetOperator {
     stats.setDaemon(true);
     stats.start();
     var controller = Controller.of(GADGET).owns(V1ConfigMap.class).workers(8);
-    if (REFERENCES) { // as "Watch objects that a resource names" shows it
+    if (REFERENCES.equals("declared")) {
+      controller = controller.references(V1Secret.class, gadget -> Set.of(gadget.key()));
+    } else if (REFERENCES.equals("predicate")) {
       controller = controller.watches(V1Secret.class, (gadget, secret) ->
           gadget.meta().namespace().equals(secret.getMetadata().getNamespace())
               && gadget.meta().name().equals(secret.getMetadata().getName()));

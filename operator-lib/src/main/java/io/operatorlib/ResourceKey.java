@@ -1,5 +1,8 @@
 package io.operatorlib;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+
 /**
  * What names an object among those of its kind.
  *
@@ -11,6 +14,20 @@ public record ResourceKey(String namespace, String name) implements Comparable<R
     @Override
     public String toString() {
         return namespace.isEmpty() ? name : namespace + "/" + name;
+    }
+
+    // The generated methods are chains of method handles, which only the optimizing compiler makes fast. Keys are looked up
+    // dozens of times in each reconcile.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ResourceKey key
+                && Objects.equals(name, key.name)
+                && Objects.equals(namespace, key.namespace);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hashCode(namespace) * 31 + Objects.hashCode(name);
     }
 
     @Override

@@ -25,8 +25,11 @@ public final class ResourceVersions {
     }
 
     private static boolean number(String version) {
-        return !version.isEmpty()
-                && version.chars().allMatch(c -> c >= '0' && c <= '9')
-                && (version.charAt(0) != '0' || version.length() == 1);
+        for (int i = 0; i < version.length(); i++) {
+            if (version.charAt(i) < '0' || version.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return !version.isEmpty() && (version.charAt(0) != '0' || version.length() == 1);
     }
 }

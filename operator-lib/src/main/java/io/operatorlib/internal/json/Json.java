@@ -156,12 +156,19 @@ public final class Json {
 
     /** Tells whether two values are equal. The order of members does not matter, and numbers are compared by value. */
     public static boolean equal(@Nullable JsonElement a, @Nullable JsonElement b) {
-        if (a == null || b == null) {
+        if (a == b || a == null || b == null) {
             return a == b;
         }
         if (a instanceof JsonObject x && b instanceof JsonObject y) {
-            return x.size() == y.size()
-                    && x.entrySet().stream().allMatch(member -> equal(member.getValue(), y.get(member.getKey())));
+            if (x.size() != y.size()) {
+                return false;
+            }
+            for (var member : x.entrySet()) {
+                if (!equal(member.getValue(), y.get(member.getKey()))) {
+                    return false;
+                }
+            }
+            return true;
         }
         if (a instanceof JsonArray x && b instanceof JsonArray y) {
             if (x.size() != y.size()) {

@@ -1,11 +1,9 @@
 package io.operatorlib.internal.json;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
-import com.google.gson.annotations.SerializedName;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
@@ -42,12 +40,14 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
         Set<? extends Class<?>> types =
                 com.google.common.reflect.TypeToken.of(raw).getTypes().rawTypes();
-        List<Field> fields = types.stream()
+        List<Field> all = types.stream()
                 .flatMap(declaring -> Arrays.stream(declaring.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .filter(Field::trySetAccessible)
+                .toList();
+        List<Field> fields = all.stream()
                 .filter(field -> Collection.class.isAssignableFrom(field.getType())
                         || Map.class.isAssignableFrom(field.getType()))
-                .filter(Field::trySetAccessible)
                 .toList();
         // Gson prefers the adapter of a declared supertype only to one of its own
         if (fields.isEmpty() || types.stream().anyMatch(other -> other != raw && hasOwnAdapter(gson, other))) {
@@ -55,8 +55,8 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
         Object blank = blank(raw);
         return new ModelAdapter<>(
-                gson,
                 delegate,
+                all,
                 fields.stream().map(field -> member(field, blank)).toList());
     }
 
@@ -76,17 +76,14 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
     }
 
-    private record Member(String name, Field field, Predicate<Object> unset) {}
+    private record Member(Field field, Predicate<Object> unset) {}
 
     private static Member member(Field field, @Nullable Object blank) {
-        var named = field.getAnnotation(SerializedName.class);
-        String name = named == null ? field.getName() : named.value();
         if (field.getDeclaringClass().getName().startsWith("io.kubernetes.client.openapi.")) {
-            return new Member(name, field, empty -> true);
+            return new Member(field, empty -> true);
         }
         Object initial = blank == null ? null : valueOf(field, blank);
         return new Member(
-                name,
                 field,
                 empty ->
                         initial != null && Adapters.emptyCollection(initial) && initial.getClass() == empty.getClass());
@@ -100,14 +97,15 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
     }
 
+    /** Writes a shallow copy without the unset members. Removing them from a tree would copy each level once for each above it. */
     private static final class ModelAdapter<T> extends TypeAdapter<T> {
-        private final Gson gson;
         private final TypeAdapter<T> delegate;
+        private final List<Field> fields;
         private final List<Member> collections;
 
-        ModelAdapter(Gson gson, TypeAdapter<T> delegate, List<Member> collections) {
-            this.gson = gson;
+        ModelAdapter(TypeAdapter<T> delegate, List<Field> fields, List<Member> collections) {
             this.delegate = delegate;
+            this.fields = fields;
             this.collections = collections;
         }
 
@@ -117,19 +115,38 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
 
         @Override
-        public void write(JsonWriter out, T model) {
-            JsonElement json = delegate.toJsonTree(model);
-            if (json instanceof JsonObject object) {
-                for (Member member : collections) {
-                    Object value = valueOf(member.field(), model);
-                    if (value != null
-                            && Adapters.emptyCollection(value)
-                            && member.unset().test(value)) {
-                        object.remove(member.name());
-                    }
+        public void write(JsonWriter out, T model) throws IOException {
+            boolean nulls = out.getSerializeNulls();
+            out.setSerializeNulls(false);
+            try {
+                delegate.write(out, model == null ? null : withoutUnset(model));
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
+            } finally {
+                out.setSerializeNulls(nulls);
+            }
+        }
+
+        private T withoutUnset(T model) throws IllegalAccessException {
+            T copy = null;
+            for (Member member : collections) {
+                Object value = member.field().get(model);
+                if (value != null
+                        && Adapters.emptyCollection(value)
+                        && member.unset().test(value)) {
+                    copy = copy == null ? copyOf(model) : copy;
+                    member.field().set(copy, null);
                 }
             }
-            gson.toJson(json, out);
+            return copy == null ? model : copy;
+        }
+
+        private T copyOf(T model) throws IllegalAccessException {
+            T copy = delegate.fromJsonTree(new JsonObject());
+            for (Field field : fields) {
+                field.set(copy, field.get(model));
+            }
+            return copy;
         }
     }
 }

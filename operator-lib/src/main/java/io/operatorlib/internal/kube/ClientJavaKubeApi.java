@@ -1,5 +1,9 @@
 package io.operatorlib.internal.kube;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.io.InputStream;
+import java.io.ByteArrayInputStream;
 import io.kubernetes.client.openapi.ApiClient;
 import io.operatorlib.internal.kube.config.ClusterDiscovery;
 import io.operatorlib.internal.kube.config.Connection;
@@ -63,6 +67,11 @@ public final class ClientJavaKubeApi implements KubeApi {
 
     /** A kube-apiserver closes idle connections after 90 seconds. This client must close them first. */
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(45);
+
+    /** Parsing one takes as long as building the rest of a request. */
+    private static final Map<String, MediaType> MEDIA_TYPES = Stream.of(
+                    KubeClient.JSON, KubeClient.APPLY, KubeClient.MERGE_PATCH, KubeClient.JSON_PATCH)
+            .collect(Collectors.toUnmodifiableMap(name -> name, MediaType::get));
 
     private final Connection connection;
 
@@ -170,8 +179,11 @@ public final class ClientJavaKubeApi implements KubeApi {
         call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);
         try {
             Response response = call.execute();
-            return new ApiResponse(
-                    response.code(), headers(response), response.body().byteStream());
+            // a list is read as it arrives; the reply to a write is one object, and needs no further buffer
+            InputStream body = request.method().mutating()
+                    ? new ByteArrayInputStream(response.body().bytes())
+                    : response.body().byteStream();
+            return new ApiResponse(response.code(), headers(response), body);
         } catch (IOException e) {
             throw noReply(request, e);
         }
@@ -263,7 +275,7 @@ public final class ClientJavaKubeApi implements KubeApi {
             return null;
         }
         byte[] bytes = request.body().getBytes(StandardCharsets.UTF_8);
-        MediaType type = request.contentType().isEmpty() ? null : MediaType.get(request.contentType());
+        MediaType type = mediaType(request.contentType());
         return new RequestBody() {
             @Override
             public @Nullable MediaType contentType() {
@@ -290,6 +302,11 @@ public final class ClientJavaKubeApi implements KubeApi {
                 sink.write(bytes);
             }
         };
+    }
+
+    private static @Nullable MediaType mediaType(String name) {
+        MediaType usual = MEDIA_TYPES.get(name);
+        return usual != null || name.isEmpty() ? usual : MediaType.get(name);
     }
 
     static Map<String, String> headers(Response response) {

@@ -4,7 +4,6 @@ import io.operatorlib.ObjectKind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import java.util.Locale;
-import java.util.Objects;
 
 /**
  * Identifies a kind in the API: an {@link ObjectKind} without its Java types. Two are equal if they are of the same group,
@@ -72,7 +71,7 @@ public record KindRef(String group, String version, String kind, String plural, 
 
     @Override
     public int hashCode() {
-        return Objects.hash(group, version, kind);
+        return (group.hashCode() * 31 + version.hashCode()) * 31 + kind.hashCode();
     }
 
     /** For people, for example {@code ServiceMonitor (monitoring.coreos.com/v1)}. */

@@ -28,10 +28,10 @@ public final class KubeClient {
     /** Large enough for few round trips, and small enough that the server builds a page in much less than a second. */
     public static final int PAGE = 500;
 
-    private static final String JSON = "application/json";
-    private static final String APPLY = "application/apply-patch+yaml"; // JSON is valid YAML
-    private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final String JSON_PATCH = "application/json-patch+json";
+    static final String JSON = "application/json";
+    static final String APPLY = "application/apply-patch+yaml"; // JSON is valid YAML
+    static final String MERGE_PATCH = "application/merge-patch+json";
+    static final String JSON_PATCH = "application/json-patch+json";
 
     private final KubeApi api;
     private final Optional<KindDiscovery> discovery;

@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine.monitor;
 
+import io.micrometer.core.instrument.Counter;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
@@ -18,6 +21,7 @@ public final class MeteredKubeApi implements KubeApi {
 
     private final KubeApi api;
     private final MeterRegistry meters;
+    private final Map<String, Counter> counters = new ConcurrentHashMap<>(); // a look-up in the registry sorts its tags
 
     public MeteredKubeApi(KubeApi api, MeterRegistry meters) {
         this.api = api;
@@ -49,14 +53,10 @@ public final class MeteredKubeApi implements KubeApi {
     }
 
     private void count(ApiRequest request, String code) {
-        meters.counter(
-                        "rest.client.requests",
-                        "code",
-                        code,
-                        "method",
-                        request.method().name(),
-                        "host",
-                        HOST)
-                .increment();
+        counters.computeIfAbsent(request.method() + code, any -> counter(request, code)).increment();
+    }
+
+    private Counter counter(ApiRequest request, String code) {
+        return meters.counter("rest.client.requests", "code", code, "method", request.method().name(), "host", HOST);
     }
 }

@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.operatorlib.internal.engine.observe.NamedObjects;
 
+import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -139,7 +140,7 @@ public record Controller<S, T>(
                 List.of(),
                 List.of(),
                 List.of(),
-                none -> List.of(),
+                ResourceGauges.none(),
                 WORKERS,
                 DEADLINE,
                 null);

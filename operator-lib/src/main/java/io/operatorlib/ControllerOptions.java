@@ -60,7 +60,7 @@ public final class ControllerOptions {
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
         return new ControllerOptions(
-                kind, new EngineSettings.Loop(new Backoff(first, longest), loop.sources()), accesses);
+                kind, new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.afterOwnWrites()), accesses);
     }
 
     /**
@@ -69,7 +69,16 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), sources), accesses);
+        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites()), accesses);
+    }
+
+    /**
+     * Calls the reconciler again after each of its own writes. By default that call is left out if the reconciler has read
+     * nothing that the writes have changed, because a pure function would return the same plan. Use this for a reconciler
+     * that depends on more than its observation, or on the {@code resourceVersion} of its own resource.
+     */
+    public ControllerOptions reconcileAfterOwnWrites() {
+        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), loop.sources(), true), accesses);
     }
 
     /**

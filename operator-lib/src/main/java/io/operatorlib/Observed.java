@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import io.operatorlib.internal.engine.observe.ReadParts;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
@@ -37,6 +38,7 @@ public final class Observed<S, T> {
     private final long nonce;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
+    private final ReadParts reads = new ReadParts();
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
@@ -90,6 +92,7 @@ public final class Observed<S, T> {
 
     /** The resource as it was read. */
     public Resource<S, T> resource() {
+        reads.readChanging();
         return resource;
     }
 
@@ -108,6 +111,7 @@ public final class Observed<S, T> {
      * may be outdated.
      */
     public Optional<T> status() {
+        reads.readChanging();
         return Optional.ofNullable(resource.status());
     }
 
@@ -123,6 +127,7 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#owns own} the type
      */
     public <V> List<V> owned(Class<V> type) {
+        reads.read(type);
         return objects(owned, type, type.getSimpleName(), "does not own", ".owns(...)");
     }
 
@@ -133,6 +138,7 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller was not told that it {@code owns} the kind
      */
     public <O extends KubernetesObject> List<O> owned(ObjectKind<O> type) {
+        reads.read(type);
         return objects(owned, Selection.name(type), type.kind(), "does not own", ".owns(...)");
     }
 
@@ -171,6 +177,7 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#watches watch} the type
      */
     public <V> List<V> watched(Class<V> type) {
+        reads.read(type);
         return objects(watched, type, type.getSimpleName(), "does not watch", ".watches(...)");
     }
 
@@ -181,6 +188,7 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller was not told that it {@code watches} the kind
      */
     public <O extends KubernetesObject> List<O> watched(ObjectKind<O> type) {
+        reads.read(type);
         return objects(watched, Selection.name(type), type.kind(), "does not watch", ".watches(...)");
     }
 
@@ -246,16 +254,19 @@ public final class Observed<S, T> {
 
     /** The outcome of the last plan for this resource. */
     public Outcome lastOutcome() {
+        reads.readChanging();
         return lastOutcome;
     }
 
     /** The time of this observation. */
     public Instant now() {
+        reads.readChanging();
         return now;
     }
 
     /** A random number for this observation, from which a reconciler can make a new name or a password. */
     public long nonce() {
+        reads.readChanging();
         return nonce;
     }
 
@@ -278,6 +289,10 @@ public final class Observed<S, T> {
                 .uid(meta().uid())
                 .controller(true)
                 .blockOwnerDeletion(true);
+    }
+
+    ReadParts reads() {
+        return reads;
     }
 
     /** Builds an observation. */

@@ -2,6 +2,9 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import io.operatorlib.Observed;
+import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.kube.KindRef;
@@ -18,23 +21,25 @@ import java.util.Map;
  * @param skipsForbidden whether the other namespaces are reconciled while one cannot be watched
  * @param loops the settings of controllers, by their kind
  * @param shard null if the operator reconciles all resources
+ * @param reads tells what was read of an observation, which is not part of its public API
  */
 public record EngineSettings(
         List<String> namespaces,
         Map<String, String> namespaceLabels,
         boolean skipsForbidden,
         Map<KindRef, Loop> loops,
-        @Nullable ShardSettings shard) {
+        @Nullable ShardSettings shard,
+        Function<Observed<?, ?>, ReadParts> reads) {
     /** The settings of the controllers of one kind. */
-    public record Loop(Backoff backoff, List<EventSource> sources) {
-        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of());
+    public record Loop(Backoff backoff, List<EventSource> sources, boolean afterOwnWrites) {
+        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), false);
     }
 
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard);
+        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.afterOwnWrites()));
+        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, reads);
     }
 
     Loop of(Kind<?, ?> kind) {

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.internal.engine.observe.ReadParts;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -55,8 +56,13 @@ final class KeyReconciler<S, T> {
     private final Scheduler scheduler;
     private final PlanExecutor<S, T> executor;
     private final StatusWriter<S, T> status;
+    private final SettledPlans settled;
+    private final Runnable skipped;
 
-    KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
+    /** @param skipped called for each reconcile that {@link SettledPlans} saves */
+    KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state, Runnable skipped) {
+        this.settled = new SettledPlans(controller, context.settings.of(controller.kind()));
+        this.skipped = skipped;
         this.kind = controller.kind();
         this.name = context.applier(controller);
         this.reconciler =
@@ -103,6 +109,13 @@ final class KeyReconciler<S, T> {
             forget(key);
             return ReconcileResult.of(left.get());
         }
+        Optional<ReconcileResult> known =
+                settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer.selected(key));
+        if (known.isPresent()) {
+            state.repeatedWrites.confirmed(key);
+            skipped.run();
+            return known.get();
+        }
         Duration delay = state.repeatedWrites.begin(key, scheduler.nanoTime());
         if (!delay.isZero()) {
             return ReconcileResult.of(new End.Delayed(delay));
@@ -135,6 +148,8 @@ final class KeyReconciler<S, T> {
             }
         }
         attempt.begin(Failure.PLAN);
+        ReadParts reads = context.settings.reads().apply(from.seen());
+        reads.clear();
         @Nullable Plan<T> plan;
         try {
             plan = reconciler.reconcile(from.seen());
@@ -145,7 +160,9 @@ final class KeyReconciler<S, T> {
         if (plan == null) {
             return withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null"));
         }
-        return execute(attempt, from, plan);
+        ReconcileResult result = execute(attempt, from, plan);
+        settled.executed(attempt, from, reads, plan, result);
+        return result;
     }
 
     private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
@@ -245,6 +262,7 @@ final class KeyReconciler<S, T> {
     ReconcileResult tookTooLong(ReconcileAttempt attempt, ReconcileResult result) {
         Failure failure = attempt.overdue();
         state.outcomes.failed(attempt.key(), failure, scheduler.now());
+        settled.forget(attempt.key());
         return result.withEnd(new End.Failed(failure));
     }
 
@@ -263,6 +281,7 @@ final class KeyReconciler<S, T> {
 
     private void forget(ResourceKey key) {
         state.outcomes.forget(key);
+        settled.forget(key);
         status.forget(key);
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);

@@ -29,6 +29,8 @@ public final class ResourceGauges<S, T> {
     /** More than a dashboard shows. A thousand resources make 32,000 series, which one Prometheus server can scrape. */
     private static final int MOST = 32;
 
+    private static final Function<Object, List<Measure>> NONE = resource -> List.of();
+
     private final Function<Resource<S, T>, List<Measure>> measures;
     private final MeterRegistry meters;
     private final Map<ResourceKey, Map<Series, Shown>> all = new HashMap<>();
@@ -37,6 +39,12 @@ public final class ResourceGauges<S, T> {
     public ResourceGauges(Function<Resource<S, T>, List<Measure>> measures, MeterRegistry meters) {
         this.measures = measures;
         this.meters = meters;
+    }
+
+    /** The gauges of a controller that defines none. Always the same function. */
+    @SuppressWarnings("unchecked") // it ignores its argument
+    public static <S, T> Function<Resource<S, T>, List<Measure>> none() {
+        return (Function<Resource<S, T>, List<Measure>>) (Function<?, ?>) NONE;
     }
 
     private record Series(String name, Map<String, String> tags) {}

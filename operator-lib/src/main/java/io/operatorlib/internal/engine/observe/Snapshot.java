@@ -17,6 +17,6 @@ public record Snapshot<S, T>(JsonObject object, Observed<S, T> seen) {
     }
 
     public ResourceKey key() {
-        return seen.resource().key();
+        return seen.meta().key();
     }
 }

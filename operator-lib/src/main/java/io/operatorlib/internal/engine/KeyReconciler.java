@@ -110,7 +110,7 @@ final class KeyReconciler<S, T> {
             return ReconcileResult.of(left.get());
         }
         Optional<ReconcileResult> known =
-                settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer.selected(key));
+                settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer);
         if (known.isPresent()) {
             state.repeatedWrites.confirmed(key);
             skipped.run();

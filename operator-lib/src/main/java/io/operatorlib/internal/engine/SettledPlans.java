@@ -7,7 +7,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
-import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -78,13 +78,13 @@ final class SettledPlans {
      *
      * @param ownEventsOnly whether only the events of the last plan's writes have caused this attempt
      */
-    Optional<ReconcileResult> take(ResourceKey key, boolean ownEventsOnly, Optional<StoredObject> resource) {
+    Optional<ReconcileResult> take(ResourceKey key, boolean ownEventsOnly, Observer<?, ?> observer) {
         Settled last = settled.remove(key);
         if (last == null || !ownEventsOnly) {
             return Optional.empty();
         }
         // after a re-list, the version of our status write can contain an edit that had no event of its own
-        return resource.filter(now -> now.substance() == last.substance())
+        return observer.selected(key).filter(now -> now.substance() == last.substance())
                 .map(now -> new ReconcileResult(
                         last.result().end(),
                         Optional.of(at(last.meta(), now.resourceVersion())),

@@ -150,6 +150,9 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
 
     /** How long a reconcile should still wait for the polls after an edit. The end of each of them triggers a reconcile. */
     public Duration awaitedAfterEdit(ResourceKey key) {
+        if (observations.isEmpty()) {
+            return Duration.ZERO;
+        }
         long now = scheduler.nanoTime();
         return Duration.ofNanos(allSlots(key)
                 .flatMap(slot -> table.editedAt(slot).stream())

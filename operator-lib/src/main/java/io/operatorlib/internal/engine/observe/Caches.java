@@ -39,6 +39,7 @@ public final class Caches {
     private final Map<WatchSelector, Followers> followers = new LinkedHashMap<>();
     private final Map<KindRef, WatchSelector> restricted = new HashMap<>();
     private volatile Map<WatchSelector, KindCache> caches = Map.of();
+    private volatile Map<KindRef, List<KindCache>> byKind = Map.of();
     private volatile Map<String, List<Informer>> byNamespace = Map.of();
 
     private static final class Followers {
@@ -123,6 +124,8 @@ public final class Caches {
         var started = new LinkedHashMap<WatchSelector, KindCache>();
         followers.forEach((selector, each) -> started.put(selector, cache(selector, each)));
         caches = Collections.unmodifiableMap(started);
+        byKind = started.values().stream()
+                .collect(Collectors.groupingBy(cache -> cache.selector().kind(), Collectors.toUnmodifiableList()));
         byNamespace = informers().stream()
                 .collect(Collectors.groupingBy(informer -> informer.query().namespace()));
         informers().forEach(Informer::start);
@@ -194,9 +197,7 @@ public final class Caches {
 
     /** All caches that may hold objects of a kind. */
     public List<KindCache> holding(KindRef kind) {
-        return caches.values().stream()
-                .filter(cache -> cache.selector().kind().equals(kind))
-                .toList();
+        return byKind.getOrDefault(kind, List.of());
     }
 
     /** The number of caches. */
@@ -267,9 +268,13 @@ public final class Caches {
 
         /** The object with this key, perhaps {@linkplain StoredObject#hasContent without its content}. */
         public Optional<StoredObject> get(ResourceKey key) {
-            return covering(key.namespace()).stream()
-                    .flatMap(informer -> informer.store().get(key).stream())
-                    .findFirst();
+            for (Informer informer : covering(key.namespace())) {
+                Optional<StoredObject> found = informer.store().get(key);
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+            return Optional.empty();
         }
 
         /** The objects with this owner, ordered by key. Those of an owner in a namespace can only be there. */

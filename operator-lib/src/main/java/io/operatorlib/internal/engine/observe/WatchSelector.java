@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import org.jspecify.annotations.Nullable;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -36,9 +37,24 @@ public record WatchSelector(
         return map.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 
+    // faster than the generated methods, as in ResourceKey
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof WatchSelector selector
+                && kind.equals(selector.kind)
+                && seenAs == selector.seenAs
+                && labels.equals(selector.labels)
+                && fields.equals(selector.fields);
+    }
+
+    @Override
+    public int hashCode() {
+        return kind.hashCode();
+    }
+
     /** All objects of a kind, whole. */
     static WatchSelector whole(KindRef kind) {
-        return new WatchSelector(kind, new TreeMap<>(), new TreeMap<>(), JsonObject.class);
+        return new WatchSelector(kind, Collections.emptySortedMap(), Collections.emptySortedMap(), JsonObject.class);
     }
 
     public static WatchSelector of(Selection<?, ?> selection) {
@@ -81,6 +97,9 @@ public record WatchSelector(
 
     /** Tells whether an object of the kind is selected. */
     public boolean matches(JsonObject object) {
+        if (labels.isEmpty() && fields.isEmpty()) {
+            return true;
+        }
         JsonObject its = Json.object(object, "metadata", "labels");
         return labels.entrySet().stream()
                         .allMatch(label -> its.has(label.getKey())

@@ -39,3 +39,25 @@ from_conda() { # from_conda FOLDER "PROGRAM..." PACKAGE=VERSION...
     mv -f "$work/conda/bin/$program" "$folder/" || return 1
   done
 }
+
+# Runs apt-get or apt-cache on the machine's own sources, with lists and caches in $work. So it needs no root.
+debian() { # debian get|cache ARGUMENT...
+  "apt-$1" -qq -o Dir::State="$work/state" -o Dir::State::status=/var/lib/dpkg/status -o Dir::Cache="$work/cache" \
+    -o APT::Sandbox::User= -o Acquire::Languages=none -o Debug::NoLocking=true "${@:2}"
+}
+
+# Fetches the lists of packages into $work. Fails on a machine without apt.
+debian_update() {
+  command -v apt-get >/dev/null && command -v dpkg-deb >/dev/null || return 1
+  mkdir -p "$work/state/lists/partial" "$work/cache/archives/partial"
+  debian get update >/dev/null 2>&1
+}
+
+# Unpacks packages into $work/root.
+debian_unpack() { # debian_unpack PACKAGE...
+  local package
+  for package in "$@"; do
+    (cd "$work" && debian get download "$package" >/dev/null 2>&1) || return 1
+    dpkg-deb -x "$work/$package"_*.deb "$work/root" || return 1
+  done
+}

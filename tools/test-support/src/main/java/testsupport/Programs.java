@@ -76,6 +76,11 @@ public final class Programs {
         return find("fake-gcs-server", "gcs-server").get(0);
     }
 
+    /** The folder with prometheus and promtool. */
+    public static Path prometheus() {
+        return find("Prometheus", "prometheus-binaries").get(0);
+    }
+
     /** The program helm. */
     public static Path helm() {
         return find("helm", "conda-program", "helm").get(0);

@@ -86,6 +86,9 @@
 
     <!-- 4 for runs that are long enough for the optimizing compiler to pay off -->
     <test.jit.level>1</test.jit.level>
+    <test.jit>-XX:TieredStopAtLevel=${test.jit.level}</test.jit>
+    <!-- For simulations of a few minutes: the optimizing compiler with little inlining, which pays off after half a minute. -->
+    <test.jit.simulations>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:Tier3DelayOn=1000</test.jit.simulations>
     <!-- for the module whose tests last longer than those of all that are built beside it -->
     <test.forks>2</test.forks>
 
@@ -198,7 +201,7 @@
               <operatorlib.tests.lock>shared</operatorlib.tests.lock>
             </systemPropertyVariables>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -344,6 +347,7 @@
       <properties>
         <test.forks>1</test.forks>
         <test.jit.level>4</test.jit.level>
+        <test.jit.simulations>-XX:TieredStopAtLevel=4</test.jit.simulations>
       </properties>
       <build>
         <pluginManagement>
@@ -488,6 +492,7 @@
       <id>nightly</id>
       <properties>
         <test.jit.level>4</test.jit.level>
+        <test.jit.simulations>-XX:TieredStopAtLevel=4</test.jit.simulations>
       </properties>
       <build>
         <pluginManagement>

@@ -11,6 +11,7 @@
   <description>The reference operator: etcd clusters of real etcd, from one manifest.</description>
 
   <properties>
+    <test.jit>${test.jit.simulations}</test.jit>
     <module.name>io.operatorlib.etcd</module.name>
   </properties>
 

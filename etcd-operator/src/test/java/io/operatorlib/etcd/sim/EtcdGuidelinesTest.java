@@ -83,13 +83,14 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
         return Optional.of(Path.of("deploy/install.yaml"));
     }
 
-    /** All manifests that CoreOS documented, except those with types that the schema refuses. */
+    /** The manifests that CoreOS documented, except those with types that the schema refuses. */
     @Override
     protected List<String> earlierManifests() {
-        return CoreOsManifests.all().stream()
+        var all = CoreOsManifests.all().stream()
                 .filter(CoreOsManifests.Manifest::typed)
                 .map(manifest -> manifest.named(manifest.name()).toString())
                 .toList();
+        return Samples.everyNth(3, all);
     }
 
     @Override

@@ -76,9 +76,14 @@ public final class Programs {
         return find("fake-gcs-server", "gcs-server").get(0);
     }
 
-    /** The folder with prometheus and promtool. */
+    /** The program prometheus. */
     public static Path prometheus() {
-        return find("Prometheus", "prometheus-binaries").get(0);
+        return find("Prometheus", "prometheus-program", "prometheus").get(0);
+    }
+
+    /** The program promtool, which tests the rules of Prometheus. */
+    public static Path promtool() {
+        return find("promtool", "prometheus-program", "promtool").get(0);
     }
 
     /** The program helm. */

@@ -282,6 +282,9 @@ spec:
               job:
                 type: string
                 description: "Name of the Job that last began, which has the log of the snapshot."
+              phase:
+                type: string
+                description: "One of Working, Waiting, Suspended or Failing. The condition Ready gives the reason."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

@@ -1,10 +1,16 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.operatorlib.CronSchedule;
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** The gauges of a backup. Times are in seconds since 1970, from which alerts compute ages with {@code time()}. */
 public final class BackupGauges {
@@ -12,6 +18,8 @@ public final class BackupGauges {
     static final String LAST_STORED = "etcd.backup.last.stored.timestamp.seconds";
     static final String SIZE = "etcd.backup.last.size.bytes";
     static final String SCHEDULED = "etcd.backup.scheduled";
+    static final String PHASE = "etcd.backup.phase";
+    static final String OVERDUE = "etcd.backup.overdue.timestamp.seconds";
 
     private BackupGauges() {}
 
@@ -23,8 +31,12 @@ public final class BackupGauges {
         var verified = status == null || status.lastVerified() == null ? made : status.lastVerified();
         if (verified != null) {
             measures.add(Measure.of(LAST_VERIFIED, seconds(verified)));
+            overdue(backup, verified).ifPresent(time -> measures.add(Measure.of(OVERDUE, seconds(time))));
         }
         measures.add(Measure.of(SCHEDULED, backup.spec().schedule() != null));
+        if (status != null && status.phase() != null) {
+            measures.add(Measure.of(PHASE, true).tag("phase", status.phase()));
+        }
         var snapshot = status == null ? null : status.snapshot();
         if (snapshot != null && snapshot.takenAt() != null) {
             measures.add(Measure.of(LAST_STORED, seconds(snapshot.takenAt())));
@@ -33,6 +45,25 @@ public final class BackupGauges {
             measures.add(Measure.of(SIZE, snapshot.sizeBytes()));
         }
         return measures;
+    }
+
+    /** The second time of the schedule after the last verified snapshot. So one alert fits hourly and monthly backups. */
+    private static Optional<Instant> overdue(Resource<BackupSpec, BackupStatus> backup, Instant verified) {
+        var schedule = backup.spec().schedule();
+        var status = backup.status();
+        if (schedule == null
+                || status == null
+                || status.cron() == null
+                || BackupReport.SUSPENDED.equals(status.phase())) {
+            return Optional.empty();
+        }
+        try {
+            var times = CronSchedule.parse(status.cron());
+            var zone = ZoneId.of(Objects.requireNonNullElse(schedule.timeZone(), "UTC"));
+            return times.next(verified.atZone(zone)).flatMap(times::next).map(ZonedDateTime::toInstant);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            return Optional.empty(); // only Kubernetes can read the schedule
+        }
     }
 
     private static double seconds(Instant time) {

@@ -75,7 +75,7 @@ public final class BackupReconciler {
         var report = report(current, Optional.empty());
         if (current.isEmpty() && source.hibernated()) {
             return report.blocked(
-                    "ClusterHibernated", "the cluster " + source.name() + " has no members: set its size");
+                    BackupReport.HIBERNATED, "the cluster " + source.name() + " has no members: set its size");
         }
         if (current.isEmpty() && source.isStarting()) {
             return whileClusterStarts();

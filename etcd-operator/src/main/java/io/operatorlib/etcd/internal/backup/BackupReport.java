@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /** Reports the results of Jobs as status, conditions and Events. */
 final class BackupReport {
     static final String VERIFIED = "Verified";
+    static final String HIBERNATED = "ClusterHibernated";
+
+    /** A reason, and a phase. */
+    static final String SUSPENDED = "Suspended";
 
     /** A pod starts within seconds. One that is refused, or whose volume cannot be mounted, tells that in Events only. */
     private static final Duration START = Duration.ofSeconds(45);
@@ -44,14 +48,12 @@ final class BackupReport {
 
     /** A plan that only reports why nothing is done until a user acts. */
     Plan<BackupStatus> blocked(String reason, String message) {
-        return Plan.of(status())
-                .condition(Condition.ready(false, reason, message))
-                .warningEvent(reason, message);
+        return reported(status(), Condition.ready(false, reason, message)).warningEvent(reason, message);
     }
 
     /** A plan that only reports what the first Job waits for. */
     Plan<BackupStatus> waiting(String message) {
-        return Plan.of(status()).condition(Condition.ready(false, Waiting.PENDING, message));
+        return reported(status(), Condition.ready(false, Waiting.PENDING, message));
     }
 
     /**
@@ -66,9 +68,9 @@ final class BackupReport {
                 .findFirst()
                 .flatMap(cronJob -> DueJob.of(cronJob, jobs));
         var ready = refusal()
-                .or(() -> suspended.map(why -> Condition.ready(true, "Suspended", "no snapshots are taken: " + why)))
+                .or(() -> suspended.map(why -> Condition.ready(true, SUSPENDED, "no snapshots are taken: " + why)))
                 .orElseGet(() -> unlessMissed(ready(status), due));
-        var plan = Plan.of(status).condition(ready);
+        var plan = reported(status, ready);
         var overdue = Stream.concat(
                         jobs.stream().flatMap(job -> waitsSince(job).stream()), due.flatMap(DueJob::at).stream())
                 .map(since -> since.plus(START))
@@ -83,6 +85,20 @@ final class BackupReport {
                     .event("SnapshotStored", "stored " + snapshot.key() + ", revision " + snapshot.revision());
         }
         return isFailure(ready) ? plan.warningEvent(ready.reason(), ready.message()) : plan;
+    }
+
+    private static Plan<BackupStatus> reported(BackupStatus status, Condition ready) {
+        return Plan.of(status.inPhase(phase(ready))).condition(ready);
+    }
+
+    private static String phase(Condition ready) {
+        if (ready.reason().equals(SUSPENDED) || ready.reason().equals(HIBERNATED)) {
+            return SUSPENDED;
+        }
+        if (isFailure(ready)) {
+            return "Failing";
+        }
+        return ready.status() == Condition.Status.TRUE ? "Working" : "Waiting";
     }
 
     static boolean isFailure(Condition ready) {
@@ -125,7 +141,8 @@ final class BackupReport {
                 last,
                 verified,
                 cron.orElse(null),
-                jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).name());
+                jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).name(),
+                null);
     }
 
     private static Instant time(BackupStatus.Snapshot snapshot) {

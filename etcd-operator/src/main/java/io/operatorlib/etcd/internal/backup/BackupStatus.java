@@ -18,7 +18,14 @@ public record BackupStatus(
         String cron,
 
         @Description("Name of the Job that last began, which has the log of the snapshot.") @Nullable
-        String job) {
+        String job,
+
+        @Description("One of Working, Waiting, Suspended or Failing. The condition Ready gives the reason.") @Nullable
+        String phase) {
+
+    BackupStatus inPhase(String next) {
+        return new BackupStatus(snapshot, lastVerified, cron, job, next);
+    }
 
     /** A stored snapshot. */
     public record Snapshot(

@@ -46,5 +46,29 @@ securityContext:
   capabilities:
     drop: [ALL]
 
+monitoring:
+  # PodMonitors for the operator and for the members of its clusters; they need the CRDs of the Prometheus Operator
+  podMonitors:
+    enabled: false
+    # those that your Prometheus selects by, for example {release: kube-prometheus-stack}
+    labels: {}
+    # for example 30s; empty means the interval of Prometheus
+    interval: ""
+  # a PrometheusRule; it needs the same CRDs
+  alerts:
+    enabled: false
+    labels: {}
+    # added to every alert, for example for routing
+    alertLabels: {}
+    # names of alerts to leave out
+    disabled: []
+    # where you can read the folder docs of this project; with it, runbook_url is a link and not a path
+    docsUrl: ""
+  # a ConfigMap with the label grafana_dashboard: "1", which Grafana's sidecar looks for
+  dashboards:
+    enabled: false
+    labels: {}
+    annotations: {}
+
 # helm install --create-namespace creates the namespace, too; with true, the chart renders all of install.yaml
 createNamespace: false

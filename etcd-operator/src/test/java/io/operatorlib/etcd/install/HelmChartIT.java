@@ -5,10 +5,13 @@ import static io.operatorlib.etcd.install.Manifests.ofKind;
 import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +42,7 @@ final class HelmChartIT {
               {nodeSelectorTerms: [{matchExpressions: [{key: ssd, operator: Exists}]}]}}}
             podSecurityContext: {runAsUser: 1000650000}
             securityContext: {runAsGroup: 1000650001}
+            monitoring: {dashboards: {enabled: true}}
             """;
 
     @TempDir
@@ -74,6 +78,11 @@ final class HelmChartIT {
         "watchNamespaces={Shop}, watchNamespaces",
         "podLabels.tier=1, tier",
         "resources.limit.memory=1Gi, limit",
+        "monitoring.podMonitor.enabled=true, podMonitor",
+        "monitoring.podMonitors.interval=30, interval",
+        "monitoring.alerts.docsUrl=docs, docsUrl",
+        "monitoring.alerts.alertLabels.my-team=a, my-team",
+        "'monitoring.alerts.enabled=true,monitoring.alerts.disabled={EtcdDown}', names no alert of this chart: EtcdDown",
         "podLabels.app=mine, cannot change the label app"
     })
     void aWrongValueIsRefusedByName(String value, String named) throws Exception {
@@ -82,6 +91,65 @@ final class HelmChartIT {
             assertThat(result.exitCode()).as(result.output()).isOne();
             assertThat(result.output()).contains(named);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void theObjectsForMonitoringHaveTheContentOfThePlainFiles(Path helm) throws Exception {
+        var made = monitoring(
+                helm, "{podMonitors: {enabled: true}, alerts: {enabled: true}, dashboards: {enabled: true}}");
+
+        assertThat(ofKind(made, "PodMonitor"))
+                .map(monitor -> monitor.get("spec"))
+                .containsExactlyInAnyOrder(
+                        plain("operator-pod-monitor.yaml").get("spec"),
+                        plain("etcd-pod-monitor.yaml").get("spec"));
+        var groups = new ArrayList<>(Json.objects(plain("etcd-alerts.yaml"), "groups"));
+        groups.addAll(Json.objects(plain("operator-alerts.yaml"), "groups"));
+        assertThat(Json.objects(ofKind(made, "PrometheusRule").get(0), "spec", "groups"))
+                .isEqualTo(groups);
+        var dashboards = ofKind(made, "ConfigMap").get(0);
+        assertThat(Json.text(dashboards, "metadata", "labels", "grafana_dashboard"))
+                .isEqualTo("1");
+        for (String file : List.of("etcd-dashboard.json", "operator-dashboard.json")) {
+            assertThat(Json.text(dashboards, "data", file).strip())
+                    .isEqualTo(Files.readString(CHART.resolve("monitoring/" + file))
+                            .strip());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void theValuesForMonitoringAreApplied(Path helm) throws Exception {
+        var made = monitoring(helm, """
+                {podMonitors: {enabled: true, labels: {release: stack}, interval: 15s},
+                 alerts: {enabled: true, labels: {team: sre}, alertLabels: {route: db, severity: none},
+                   disabled: [EtcdBackupFailing, EtcdBackupTooOld, EtcdDiskSlow], docsUrl: "https://example.com/manual/"},
+                 dashboards: {enabled: true, labels: {grafana_dashboard: "true"}, annotations: {folder: etcd}}}
+                labels: {team: all}
+                watchNamespaces: ["123"]
+                """);
+
+        assertThat(ofKind(made, "PodMonitor"))
+                .allSatisfy(monitor -> assertThat(monitor.toString()).contains("stack", "\"all\"", "15s"))
+                .map(monitor ->
+                        Json.object(monitor, "spec", "namespaceSelector").toString())
+                .containsExactlyInAnyOrder("{}", "{\"matchNames\":[\"123\"]}");
+        assertThat(ofKind(made, "PrometheusRule").get(0).toString())
+                .contains("sre", "\"route\":\"db\"", "https://example.com/manual/etcd-operator/alerts.md#etcdnospace")
+                .doesNotContain("EtcdDiskSlow", "etcd-backups", "\"none\"");
+        assertThat(Json.object(ofKind(made, "ConfigMap").get(0), "metadata").toString())
+                .contains("\"grafana_dashboard\":\"true\"", "folder");
+        assertThat(ofKind(monitoring(helm, "null"), "PodMonitor")).isEmpty();
+    }
+
+    private List<JsonObject> monitoring(Path helm, String values) throws Exception {
+        Path file = Files.writeString(folder.resolve("monitoring.yaml"), "monitoring:\n " + values);
+        return objects(run(helm, "template", CHART, "-f", file).successful());
+    }
+
+    private static JsonObject plain(String file) throws IOException {
+        return objects(Files.readString(CHART.resolve("monitoring/" + file))).get(0);
     }
 
     @Test

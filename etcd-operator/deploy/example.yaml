@@ -6,3 +6,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  # Keeps an hour of history. Without compaction, every write stays until the quota is reached.
+  options:
+    autoCompactionMode: periodic
+    autoCompactionRetention: 1h

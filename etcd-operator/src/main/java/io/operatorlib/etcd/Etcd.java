@@ -133,6 +133,52 @@ public interface Etcd {
         throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not clear alarms");
     }
 
+    /**
+     * The database of one member.
+     *
+     * @param size of its file in bytes, which counts against the quota
+     * @param sizeInUse the part of it that a defragmentation does not free
+     * @param noSpace whether the cluster has the alarm NOSPACE
+     */
+    record Database(long memberId, long size, long sizeInUse, long revision, boolean noSpace) {}
+
+    /**
+     * Asks each member for the size of its database.
+     *
+     * <pre>{@code
+     * long free = etcd.databases(clusterId, endpoints).stream().mapToLong(db -> db.size() - db.sizeInUse()).sum();
+     * }</pre>
+     *
+     * @param clusterId the ID of the cluster that must answer
+     * @return those that answered
+     */
+    default List<Database> databases(long clusterId, List<Endpoint> endpoints) {
+        return List.of();
+    }
+
+    /**
+     * Makes a member rewrite its database without the free space. It answers nothing until it has finished.
+     *
+     * @param atMost how long to wait for the end. After that the call returns, and the member goes on
+     */
+    default void defragment(Endpoint member, Duration atMost) {
+        throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not defragment");
+    }
+
+    /**
+     * Deletes the history before a revision, unless it is deleted already.
+     *
+     * @param atMost how long to wait until the space is free. After that the call returns, and the members go on
+     */
+    default void compact(Endpoint ask, long revision, Duration atMost) {
+        throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not compact");
+    }
+
+    /** Clears the alarms NOSPACE, also those of former members, and no others. */
+    default void clearNoSpaceAlarms(Endpoint ask, Duration atMost) {
+        throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not clear alarms");
+    }
+
     /** Cancels a downgrade that was enabled and not finished. */
     default void cancelDowngrade(Endpoint ask, Duration atMost) {
         throw new EtcdException(EtcdException.Reason.REFUSED, "this client does not change versions");

@@ -1,6 +1,7 @@
 package io.operatorlib.etcd;
 
 import io.operatorlib.etcd.internal.integrity.Comparison;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -55,6 +56,7 @@ public final class EtcdReconciler implements Reconciler<EtcdClusterSpec, EtcdClu
                 .externalState(ClusterVersion.class, ExternalState.unknown("this reconciler does not change versions"))
                 .externalState(NamedSecrets.class, ExternalState.known(NamedSecrets.NONE))
                 .externalState(Comparison.class, ExternalState.unknown("this reconciler does not compare members"))
+                .externalState(Databases.class, ExternalState.known(Databases.NONE))
                 .externalState(Survivors.class, ExternalState.known(Survivors.NONE))
                 .lastOutcome(seen.lastOutcome())
                 .now(seen.now())

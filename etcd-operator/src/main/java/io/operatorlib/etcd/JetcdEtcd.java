@@ -1,6 +1,7 @@
 package io.operatorlib.etcd;
 
 import io.operatorlib.etcd.internal.cluster.client.IntegrityClient;
+import io.operatorlib.etcd.internal.cluster.client.DatabaseClient;
 import static io.operatorlib.etcd.internal.cluster.client.EtcdErrors.call;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -341,6 +342,29 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
     @Override
     public void clearAlarms(Endpoint ask, Duration atMost) {
         call(() -> Alarms.clear(channels.of(target(ask)), atMost));
+    }
+
+    @Override
+    public List<Database> databases(long clusterId, List<Endpoint> endpoints) {
+        return DatabaseClient.sizes(
+                clusterId,
+                endpoints.stream().map(this::target).map(channels::of).toList(),
+                READ_DEADLINE);
+    }
+
+    @Override
+    public void defragment(Endpoint member, Duration atMost) {
+        DatabaseClient.defragment(channels.of(target(member)), atMost);
+    }
+
+    @Override
+    public void compact(Endpoint ask, long revision, Duration atMost) {
+        DatabaseClient.compact(channels.of(target(ask)), revision, atMost);
+    }
+
+    @Override
+    public void clearNoSpaceAlarms(Endpoint ask, Duration atMost) {
+        call(() -> Alarms.clearNoSpace(channels.of(target(ask)), atMost));
     }
 
     @Override

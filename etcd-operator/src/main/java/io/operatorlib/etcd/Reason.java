@@ -77,7 +77,9 @@ public enum Reason {
     /** All voting members serve, and one of them is being replaced by a member on another node or in another zone. */
     SPREADING("Spreading"),
     /** The data of the members differs, and the operator cannot tell which is right, or may not replace the others. */
-    DATA_DIFFERS("DataDiffers");
+    DATA_DIFFERS("DataDiffers"),
+    /** A member is being defragmented, and does not answer meanwhile. */
+    DEFRAGMENTING("Defragmenting");
 
     private final String code;
 

@@ -2,6 +2,8 @@ package io.operatorlib.etcd;
 
 import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -63,6 +65,7 @@ final class EtcdArchitectureTest {
         RESTORE("internal.restore"),
         TAKE_BACK("internal.takeback"),
         INTEGRITY("internal.integrity"),
+        MAINTENANCE("internal.maintenance"),
         // the public package backup has only the types in the signatures of the public conversions
         COREOS("internal.coreos", "legacy", "backup"),
         COMPOSITION("internal.reconcile", "internal.operator");
@@ -90,6 +93,7 @@ final class EtcdArchitectureTest {
             Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM),
             Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP),
             Part.INTEGRITY, Set.of(Part.CORE),
+            Part.MAINTENANCE, Set.of(Part.CORE),
             Part.COREOS, Set.of(Part.CORE),
             Part.COMPOSITION, Set.of(Part.values()));
 
@@ -220,6 +224,8 @@ final class EtcdArchitectureTest {
                         ComparisonObserver.class,
                         DisarmCorrupt.class,
                         Users.class,
+                        Databases.class,
+                        MaintenanceAction.class,
                         JetcdEtcd.class)))
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(

@@ -3,6 +3,8 @@ package io.operatorlib.etcd.internal.operator;
 import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.integrity.Comparison;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -94,6 +96,8 @@ public final class Controllers {
                         .polls(Users.class, Users.Observer::interval, new Users.Observer(etcd))
                         .polls(Comparison.class, comparisons::interval, ComparisonObserver.DEADLINE, comparisons)
                         .handles(DisarmCorrupt.class, new DisarmCorrupt.Handler(etcd))
+                        .polls(Databases.class, Databases.Observer::interval, new Databases.Observer(etcd))
+                        .handles(MaintenanceAction.class, new MaintenanceAction.Handler(etcd))
                         .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
                         .handles(EtcdAct.class, new MembershipActionHandler(etcd))
                         .handles(RestoredMember.class, new RestoredMember.Handler(etcd))

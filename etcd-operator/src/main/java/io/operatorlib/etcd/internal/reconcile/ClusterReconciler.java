@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.reconcile;
 import io.operatorlib.etcd.internal.integrity.IntegritySteps;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -53,7 +54,8 @@ import java.util.Optional;
  *   <li>the cluster hibernates: {@link Hibernation}
  *   <li>etcd does not answer: {@link UnreachableCluster}
  * </ol>
- * {@link RestoreSteps} adds what an EtcdRestore requests, and {@link UserSteps} the changes of users.
+ * {@link RestoreSteps} adds what an EtcdRestore requests, {@link UserSteps} the changes of users, and {@link
+ * MaintenanceSteps} the routine work.
  * {@link StatusReport} then adds the status, the conditions and the Events.
  */
 public final class ClusterReconciler {
@@ -82,7 +84,8 @@ public final class ClusterReconciler {
                     .plan(); // its Secrets may not be its own yet
         }
         var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, IntegritySteps.with(seen, core));
-        var next = VolumeExpansion.with(seen, inventory, ClaimUpkeep.with(seen, UserSteps.with(seen, ofMembers).after(seen)));
+        var maintained = MaintenanceSteps.with(seen, inventory, UserSteps.with(seen, ofMembers));
+        var next = VolumeExpansion.with(seen, inventory, ClaimUpkeep.with(seen, maintained.after(seen)));
         if (next.reason() == Reason.ASKING) {
             return next.plan();
         }
@@ -142,7 +145,7 @@ public final class ClusterReconciler {
             return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
                     .orElse(paused);
         }
-        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen));
+        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen), MaintenanceSteps.changes(seen));
         var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.Etcd;
@@ -24,7 +26,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
     /** While members are unavailable for a reason that may pass by itself, such as a restart. */
     private static final Duration DEGRADED = Duration.ofSeconds(1);
 
-    /** While a user has to act: the result of the action should show soon. */
+    /** While a user has to act: the result of the action should show soon. Also near the quota, as should an alarm. */
     private static final Duration BLOCKED = Duration.ofSeconds(3);
 
     /**
@@ -71,7 +73,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         var inventory = MemberInventory.of(seen);
         var next = ClusterReconciler.nextSteps(seen, inventory, Optional.empty(), List.of());
         return switch (next.reason()) {
-            case ALL_SERVING, PAUSED -> inventory.pods().values().stream().allMatch(PodView::ready) ? STEADY : DEGRADED;
+            case ALL_SERVING, PAUSED -> atRest(seen, inventory);
             case HIBERNATED, SPEC_INVALID, OLD_OPERATOR, OLD_MEMBERS -> STEADY;
             case DATA_LOST,
                     QUORUM_LOST,
@@ -91,5 +93,12 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
                     BOOTSTRAP_BROKEN -> DEGRADED;
             default -> CHANGING;
         };
+    }
+
+    private static Duration atRest(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
+        if (!inventory.pods().values().stream().allMatch(PodView::ready) || MaintenanceSteps.changes(seen).busy()) {
+            return DEGRADED;
+        }
+        return DatabaseReport.isNearlyFull(seen) ? BLOCKED : STEADY;
     }
 }

@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
+import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -50,6 +52,7 @@ final class StatusReport {
     private final List<NodeView> nodes;
     private final Optional<Membership> membership;
     private final EncryptionReport encryption;
+    private final DatabaseReport database;
 
     StatusReport(
             Observed<ClusterSpec, ClusterStatus> seen,
@@ -62,6 +65,7 @@ final class StatusReport {
         this.next = next;
         this.membership = seen.externalState(Membership.class).known();
         this.encryption = new EncryptionReport(seen, inventory);
+        this.database = new DatabaseReport(seen, inventory, next.record());
     }
 
     /** The plan of the next steps, together with the report. */
@@ -77,7 +81,7 @@ final class StatusReport {
         var safe = settingsSafe().map(reported::condition).orElse(reported);
         var snapshot =
                 next.record().flatMap(record -> new UpgradeSnapshot(seen, inventory, record).condition(next.target()));
-        return warned(encryption.reported(snapshot.map(safe::condition).orElse(safe)));
+        return warned(database.reported(encryption.reported(snapshot.map(safe::condition).orElse(safe)), AVAILABLE));
     }
 
     private ClusterStatus status() {
@@ -98,7 +102,7 @@ final class StatusReport {
                 members(),
                 RolloutReport.of(next).orElse(null),
                 encryption.expiry(),
-                null,
+                database.status(),
                 corruptMembers());
     }
 
@@ -109,7 +113,7 @@ final class StatusReport {
 
     private String phase() {
         return switch (next.reason()) {
-            case ALL_SERVING, POD_LEAVING, SPREADING -> "Running";
+            case ALL_SERVING, POD_LEAVING, SPREADING, DEFRAGMENTING -> "Running";
             case PAUSED, OLD_OPERATOR, OLD_MEMBERS -> "Paused";
             case HIBERNATED -> "Hibernated";
             case BOOTSTRAPPING -> "Bootstrapping";
@@ -166,6 +170,7 @@ final class StatusReport {
         // the pod of a former member on a lost node may stay terminating for ever
         boolean rests = next.reason() == Reason.ALL_SERVING
                 || next.reason() == Reason.SPREADING
+                || (next.reason() == Reason.DEFRAGMENTING && membership.isPresent())
                 || (next.reason() == Reason.POD_LEAVING && SpecCheck.size(seen.spec()) > 0);
         if (next.reason() == Reason.NOT_OBSERVED) {
             return Condition.unknown(Condition.READY, next.reason().code(), next.message());
@@ -191,6 +196,7 @@ final class StatusReport {
                     QUORUM_LOST,
                     DATA_LOST,
                     HIBERNATED,
+                    DEFRAGMENTING,
                     BOOTSTRAPPING,
                     WAKING,
                     BOOTSTRAP_BROKEN,
@@ -230,6 +236,7 @@ final class StatusReport {
                 .or(() -> next.record().flatMap(record -> new VolumeExpansion(seen, inventory, record).refusal()))
                 .or(() -> ClientAccessCheck.problem(seen.spec()))
                 .or(() -> DisruptionBudget.problem(seen.spec()))
+                .or(() -> MaintenanceSteps.problem(seen.spec()))
                 .map(why -> Condition.of(SPEC_ACCEPTED, false, "EditRefused", why))
                 .orElseGet(() -> Condition.of(SPEC_ACCEPTED, true, "Accepted", accepted()));
     }

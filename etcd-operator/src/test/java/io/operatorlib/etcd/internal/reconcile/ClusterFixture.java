@@ -1,6 +1,8 @@
 package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.etcd.internal.integrity.Comparison;
+import org.jspecify.annotations.Nullable;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -67,10 +69,12 @@ public final class ClusterFixture {
     public final Map<String, V1PersistentVolumeClaim> claims = new TreeMap<>();
     public final List<V1ConfigMap> maps = new ArrayList<>();
     public ExternalState<Comparison> comparison = ExternalState.unknown("the members were not compared");
+    public Databases databases = Databases.NONE;
+    public @Nullable ClusterStatus status;
     public Survivors survivors = Survivors.NONE;
     public final List<RestoreRequest> requests = new ArrayList<>();
     final List<CoreOsOperator> coreOsOperators = new ArrayList<>();
-    final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
+    public final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
     public final Map<String, String> releases = new TreeMap<>();
     final List<NodeView> nodes = new ArrayList<>();
     public long generation = 1;
@@ -188,7 +192,7 @@ public final class ClusterFixture {
                 List.of(),
                 NOW.minusSeconds(60),
                 null);
-        return TakeBack.observed(new Resource<ClusterSpec, ClusterStatus>(meta, spec, null))
+        return TakeBack.observed(new Resource<ClusterSpec, ClusterStatus>(meta, spec, status))
                 .owned(PodView.class, pods.values().stream().map(PodView::of).toList())
                 .owned(V1ConfigMap.class, maps)
                 .owned(SnapshotRequest.class, List.of())
@@ -202,6 +206,7 @@ public final class ClusterFixture {
                 .externalState(ClusterVersion.class, version)
                 .externalState(NamedSecrets.class, named, whyNoSecrets)
                 .externalState(Comparison.class, comparison)
+                .externalState(Databases.class, ExternalState.known(databases))
                 .externalState(Survivors.class, ExternalState.known(survivors))
                 .lastOutcome(lastOutcome)
                 .now(now)

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.client;
 
+import io.etcd.jetcd.api.AlarmMember;
+import java.util.function.Predicate;
 import java.util.List;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
@@ -30,10 +32,18 @@ public final class Alarms {
 
     /** The alarms that a member reports; none if it does not answer. */
     public static Set<Type> of(Membership.Member member) {
-        if (!(member.health() instanceof Membership.Serving serving)) {
-            return Set.of();
-        }
-        return serving.errors().stream()
+        return member.health() instanceof Membership.Serving serving ? in(serving.errors()) : Set.of();
+    }
+
+    /** Tells whether a member reports another alarm than NOSPACE, or an error. */
+    public static boolean reportsMoreThanNoSpace(Membership.Member member) {
+        return member.health() instanceof Membership.Serving serving
+                && serving.errors().stream().anyMatch(error -> !in(List.of(error)).contains(Type.NOSPACE));
+    }
+
+    /** The alarms among the errors in the status of a member. */
+    static Set<Type> in(List<String> errors) {
+        return errors.stream()
                 .map(ALARM::matcher)
                 .filter(Matcher::find)
                 .map(alarm -> Type.valueOf(alarm.group(1)))
@@ -58,12 +68,21 @@ public final class Alarms {
      * @return how many there were
      */
     public static int clear(Channel channel, Duration atMost) {
+        return clear(channel, atMost, alarm -> true);
+    }
+
+    /** As {@link #clear(Channel, Duration)}, for the alarms NOSPACE only. */
+    public static int clearNoSpace(Channel channel, Duration atMost) {
+        return clear(channel, atMost, alarm -> alarm.getAlarm() == AlarmType.NOSPACE);
+    }
+
+    private static int clear(Channel channel, Duration atMost, Predicate<AlarmMember> which) {
         var stub = MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(atMost.toMillis(), TimeUnit.MILLISECONDS);
         var alarms = stub.alarm(AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.GET)
                         .setAlarm(AlarmType.NONE)
                         .build())
-                .getAlarmsList();
+                .getAlarmsList().stream().filter(which).toList();
         for (var alarm : alarms) {
             // the number rather than the constant, which this client lacks for CORRUPT
             var unused = stub.alarm(AlarmRequest.newBuilder()

@@ -1,5 +1,11 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
+import io.kubernetes.client.openapi.models.V1Pod;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.List;
+import java.time.Duration;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1HTTPGetAction;
 import io.kubernetes.client.openapi.models.V1Probe;
@@ -58,6 +64,19 @@ final class MemberProbes {
     /** Checks the process only, not the quorum: restarts during an outage would make it worse. */
     V1Probe liveness() {
         return answers().periodSeconds(LIVENESS_PERIOD_SECONDS).failureThreshold(LIVENESS_FAILURES);
+    }
+
+    /** How long the liveness probe of a pod tolerates that etcd serves no reads; empty if it does so for ever. */
+    static Optional<Duration> killsWithoutReadsAfter(V1Pod pod) {
+        return Optional.ofNullable(pod.getSpec()).stream()
+                .flatMap(spec -> Stream.ofNullable(spec.getContainers()).flatMap(List::stream))
+                .filter(container -> MemberPod.CONTAINER.equals(container.getName()))
+                .flatMap(container -> Stream.ofNullable(container.getLivenessProbe()))
+                .filter(probe -> probe.getTcpSocket() == null
+                        && (probe.getHttpGet() == null || !ANSWERS.equals(probe.getHttpGet().getPath())))
+                .map(probe -> Duration.ofSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 1))
+                        .multipliedBy(Objects.requireNonNullElse(probe.getFailureThreshold(), 1) - 1L))
+                .findFirst();
     }
 
     private V1Probe answers() {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeAway whether the node does not answer
  * @param starting whether etcd's container is being created, or etcd has not been ready since its start
  * @param withoutData whether etcd does not run, and has exited because data is missing in its directory
+ * @param killedWithoutReadsAfter when the liveness probe ends a member that serves no reads; null if it never does
  */
 public record PodHealth(
         String node,
@@ -32,7 +33,8 @@ public record PodHealth(
         @Nullable Instant unschedulableSince,
         boolean nodeAway,
         boolean starting,
-        boolean withoutData) {
+        boolean withoutData,
+        @Nullable Duration killedWithoutReadsAfter) {
 
     /** A process that has failed within this time is expected to fail again. */
     private static final Duration FAILED_AT_ONCE = Duration.ofSeconds(10);
@@ -62,7 +64,8 @@ public record PodHealth(
                 etcd.filter(container -> state(container).getRunning() == null)
                         .flatMap(PodHealth::lastExit)
                         .filter(TerminationCause::isMissingData)
-                        .isPresent());
+                        .isPresent(),
+                MemberProbes.killsWithoutReadsAfter(pod).orElse(null));
     }
 
     private static boolean isStarting(V1ContainerStatus container, @Nullable Instant readyChangedAt) {

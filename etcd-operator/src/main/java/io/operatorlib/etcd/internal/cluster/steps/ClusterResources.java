@@ -44,7 +44,7 @@ public final class ClusterResources {
      * Tells whether the budget for so many pods is in force, and no eviction was allowed just before. The API server refuses
      * evictions until the budget's status has been computed for the new number.
      */
-    static boolean isEnforced(Observed<ClusterSpec, ?> seen, MemberInventory inventory, int pods) {
+    public static boolean isEnforced(Observed<ClusterSpec, ?> seen, MemberInventory inventory, int pods) {
         if (!DisruptionBudget.isEnabled(seen.spec())) {
             return true; // there is nothing to wait for
         }

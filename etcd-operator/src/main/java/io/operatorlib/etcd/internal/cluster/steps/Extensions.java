@@ -8,4 +8,4 @@ import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
  *
  * @param comparing whether the data of the members is being compared, so that none may be added or changed yet
  */
-public record Extensions(InitialData initialData, RolloutGate.Factory gates, boolean comparing) {}
+public record Extensions(InitialData initialData, RolloutGate.Factory gates, boolean comparing, RequestedChanges requested) {}

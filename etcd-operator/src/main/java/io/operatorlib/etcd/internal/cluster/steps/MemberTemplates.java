@@ -28,16 +28,19 @@ final class MemberTemplates {
     private final MemberInventory inventory;
     private final BootstrapRecord record;
     private final RolloutGate gate;
+    private final RequestedChanges requested;
 
     MemberTemplates(
             Observed<ClusterSpec, ClusterStatus> seen,
             MemberInventory inventory,
             BootstrapRecord record,
-            RolloutGate gate) {
+            RolloutGate gate,
+            RequestedChanges requested) {
         this.seen = seen;
         this.inventory = inventory;
         this.record = record;
         this.gate = gate;
+        this.requested = requested;
     }
 
     /** What the members should become now. */
@@ -78,7 +81,8 @@ final class MemberTemplates {
                         .map(member -> unit(member, Optional.ofNullable(listed.get(member.name()))))
                         .toList(),
                 target,
-                record.rollouts().minor());
+                record.rollouts().minor())
+                .moving(requested.replaced().orElse(""));
     }
 
     /** The rollout of the target, as far as the pods show it, while etcd does not answer. */
@@ -109,6 +113,7 @@ final class MemberTemplates {
                                         .isPresent()
                                 && (persistent || mayShareNodes(template.schedule())))
                         || pod.filter(this::needsRemount).isPresent()
+                        || pod.filter(known -> requested.restarted().contains(known.uid())).isPresent()
                         || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))
                                 .isPresent());
     }

@@ -87,7 +87,7 @@ public interface NextSteps extends WithNextSteps {
     /** In these states, nothing that the members need is missing. */
     private boolean isAtRest() {
         return switch (reason()) {
-            case ALL_SERVING, POD_LEAVING, SPREADING, HIBERNATED -> true;
+            case ALL_SERVING, POD_LEAVING, SPREADING, DEFRAGMENTING, HIBERNATED -> true;
             default -> false;
         };
     }

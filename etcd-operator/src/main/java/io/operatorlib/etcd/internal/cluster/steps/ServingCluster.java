@@ -54,6 +54,7 @@ public final class ServingCluster {
     private final CorruptionRules corruption;
     private final boolean comparing;
     private final Spreading spreading;
+    private final boolean busy;
 
     /** The rollout of the spec, without the move of a member. */
     private final Rollout declared;
@@ -73,16 +74,17 @@ public final class ServingCluster {
         this.membership = membership;
         this.gate = extensions.gates().of(seen, inventory, record);
         this.initialData = extensions.initialData();
-        var templates = new MemberTemplates(seen, inventory, record, gate);
+        var templates = new MemberTemplates(seen, inventory, record, gate, extensions.requested());
         this.target = templates.target(membership);
         this.nodes = nodes;
         this.lost = new LostMembers(inventory, record, membership);
-        this.members = lost.marked(inventory.members(membership, target.template()));
+        this.members = extensions.requested().marked(lost.marked(inventory.members(membership, target.template())));
         this.corruption = new CorruptionRules(CorruptMembers.of(seen), seen.spec(), members);
         this.comparing = extensions.comparing();
+        this.busy = extensions.requested().busy();
         var present = members.stream().filter(member -> !hangs(member)).toList();
         this.declared = templates.rollout(present, target, membership);
-        boolean mayMove = target.isActive() && !declared.isUnderWay() && !isCorrupt() && canGrow();
+        boolean mayMove = target.isActive() && !declared.isUnderWay() && !isCorrupt() && canGrow() && !busy;
         this.spreading = new Spreading(inventory, map, present, mayMove ? SpecCheck.size(seen.spec()) : 0);
         var planned = spreading.members();
         this.rollout = spreading
@@ -249,7 +251,7 @@ public final class ServingCluster {
 
     /**
      * The number of voting members' pods that node drains must leave. Normally that is a quorum. It is all of them while the
-     * cluster shrinks, because a removed member's pod counts as healthy until it is gone, and while members are changed,
+     * cluster shrinks, because a removed member's pod counts as healthy until it is gone, and while members are changed or defragmented,
      * because the budget would allow an eviction beside the member that is being restarted.
      */
     private int minAvailable(int size, boolean changes) {
@@ -257,7 +259,7 @@ public final class ServingCluster {
         int removed = (int) members.stream()
                 .filter(member -> member.state() == MemberState.UNLISTED_RUNNING)
                 .count();
-        return changes || removed > 0 || (size > 0 && size < voters)
+        return changes || busy || removed > 0 || (size > 0 && size < voters)
                 ? voters + removed
                 : DisruptionBudget.minAvailable(seen.spec(), voters);
     }

@@ -58,7 +58,7 @@ public final class UnreachableCluster {
         this.record = record;
         this.initialData = extensions.initialData();
         var templates =
-                new MemberTemplates(seen, inventory, record, extensions.gates().of(seen, inventory, record));
+                new MemberTemplates(seen, inventory, record, extensions.gates().of(seen, inventory, record), extensions.requested());
         this.target = templates.targetOfPods();
         this.rollout = templates.rolloutOfPods(target);
         this.survivors = seen.externalState(Survivors.class).known().orElse(Survivors.NONE);

@@ -1,0 +1,30 @@
+package io.operatorlib.etcd.internal.cluster.steps;
+
+import io.operatorlib.etcd.Member;
+import io.operatorlib.etcd.MemberState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What maintenance needs of the members, although they match the spec.
+ *
+ * @param restarted the UIDs of the pods that have to be replaced by new ones
+ * @param replaced the name of a member that has to be replaced by a new one
+ * @param busy whether maintenance takes a member down, so that no other one may be evicted or moved
+ */
+public record RequestedChanges(List<String> restarted, Optional<String> replaced, boolean busy) {
+    /** With fewer, a silent member cannot be removed. */
+    private static final int ENOUGH_VOTERS = 3;
+
+    /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
+    List<Member> marked(List<Member> members) {
+        boolean removable = !busy && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
+        return members.stream()
+                .map(member -> removable
+                                && member.state() == MemberState.VOTER_SILENT
+                                && replaced.equals(Optional.of(member.name()))
+                        ? new Member(member.name(), member.id(), MemberState.VOTER_LOST, member.leader())
+                        : member)
+                .toList();
+    }
+}

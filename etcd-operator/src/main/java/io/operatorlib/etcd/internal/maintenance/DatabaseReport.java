@@ -1,0 +1,128 @@
+package io.operatorlib.etcd.internal.maintenance;
+
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
+import io.operatorlib.Condition;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the size of the database in the status, and warns before the quota is reached.
+ *
+ * <p><b>Guarantees.</b> A size in the status stays until the database has changed by more than 2 % and 1 MiB, so that the
+ * writes of clients do not turn into writes to Kubernetes. No step is decided from these sizes.
+ */
+public final class DatabaseReport {
+    static final String CONDITION = "WithinQuota";
+    static final String NO_SPACE = "etcd refuses writes with the alarm NOSPACE";
+
+    private static final String NO_SPACE_REASON = "NoSpace";
+    private static final int TOLERANCE_PERCENT = 2;
+
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final Optional<ClusterStatus.Database> database;
+
+    /** @param record empty before the cluster has started */
+    public DatabaseReport(
+            Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Optional<BootstrapRecord> record) {
+        this.seen = seen;
+        this.database = record.flatMap(started ->
+                seen.externalState(Membership.class).known().map(known -> database(known, inventory, started)));
+    }
+
+    /** Tells whether the status shows a database that is nearly full, so that an alarm is likely. */
+    public static boolean isNearlyFull(Observed<ClusterSpec, ClusterStatus> seen) {
+        return seen.status().map(ClusterStatus::database).filter(DatabaseReport::isNearlyFull).isPresent();
+    }
+
+    private static boolean isNearlyFull(ClusterStatus.Database database) {
+        return database.sizeBytes() != null && Space.isNearlyFull(database.sizeBytes(), database.quotaBytes());
+    }
+
+    static Condition noSpace(String message) {
+        return Condition.of(CONDITION, false, NO_SPACE_REASON, message);
+    }
+
+    /** A further sentence for a cluster that keeps all its history; empty for others. */
+    static String compactionAdvice(ClusterSpec spec) {
+        return spec.options() != null && spec.options().autoCompactionMode() != null
+                ? ""
+                : ". To keep the history from growing, set spec.options.autoCompactionMode: periodic and"
+                        + " autoCompactionRetention: 1h";
+    }
+
+    /** Null while etcd does not answer. */
+    public ClusterStatus.@Nullable Database status() {
+        return database.orElse(null);
+    }
+
+    private ClusterStatus.Database database(Membership membership, MemberInventory inventory, BootstrapRecord record) {
+        long quota = membership.voters().stream()
+                .map(voter -> inventory.template(Addresses.memberName(seen.meta(), voter.peerUrl()), record))
+                .mapToLong(Space::quota)
+                .min()
+                .orElseGet(() -> Space.quota(record.template()));
+        var alarms = membership.members().stream()
+                .flatMap(member -> Alarms.of(member).stream())
+                .distinct()
+                .sorted()
+                .map(Alarms.Type::name)
+                .toList();
+        var before = seen.status().map(ClusterStatus::database);
+        Long size = before.map(ClusterStatus.Database::sizeBytes).orElse(null);
+        Long inUse = before.map(ClusterStatus.Database::sizeInUseBytes).orElse(null);
+        var members = Databases.of(seen).members();
+        if (members.isEmpty()) {
+            return new ClusterStatus.Database(size, inUse, quota, alarms);
+        }
+        long largest = members.stream().mapToLong(Etcd.Database::size).max().orElseThrow();
+        long fullest = members.stream().mapToLong(Etcd.Database::sizeInUse).max().orElseThrow();
+        long tolerance = Math.max(Space.MIB, largest / 100 * TOLERANCE_PERCENT);
+        long shown = shown(largest, size, tolerance);
+        return new ClusterStatus.Database(shown, Math.min(shown, shown(fullest, inUse, tolerance)), quota, alarms);
+    }
+
+    private static long shown(long bytes, @Nullable Long before, long tolerance) {
+        return before != null && Math.abs(bytes - before) <= tolerance ? before : Space.mebibytes(bytes) * Space.MIB;
+    }
+
+    /** The plan with the condition on the quota. A cluster that refuses writes is not available. */
+    public Plan<ClusterStatus> reported(Plan<ClusterStatus> plan, String available) {
+        if (database.isEmpty()) {
+            return plan;
+        }
+        var known = database.get();
+        if (known.alarms().contains(Alarms.Type.NOSPACE.name())) {
+            boolean told = plan.conditions().stream().anyMatch(condition -> condition.type().equals(CONDITION));
+            return (told ? plan : plan.condition(noSpace(NO_SPACE)))
+                    .condition(Condition.of(available, false, NO_SPACE_REASON, NO_SPACE + ", and serves reads"))
+                    .warningEvent(NO_SPACE_REASON, NO_SPACE + ": see the condition " + CONDITION);
+        }
+        if (known.sizeBytes() == null) {
+            return plan;
+        }
+        String part = Space.NEARLY_FULL_PERCENT + " % of the quota of " + Space.text(known.quotaBytes());
+        if (!isNearlyFull(known)) {
+            return plan.condition(Condition.of(CONDITION, true, "EnoughSpace", "the database has less than " + part));
+        }
+        boolean fragmented =
+                known.sizeBytes() - Objects.requireNonNullElse(known.sizeInUseBytes(), 0L) >= known.quotaBytes() / 10;
+        String message = "the database has more than " + part + ", at which etcd refuses writes. "
+                + (fragmented
+                        ? "A defragmentation frees space: if none begins, set " + Request.PATH
+                                + "defragmentAt to the present time"
+                        : "Delete keys, or raise spec.options.quotaBackendBytes")
+                + compactionAdvice(seen.spec());
+        return plan.condition(Condition.of(CONDITION, false, "NearlyFull", message))
+                .warningEvent("NearlyFull", message);
+    }
+}

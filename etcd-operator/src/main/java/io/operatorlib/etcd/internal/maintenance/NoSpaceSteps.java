@@ -1,0 +1,158 @@
+package io.operatorlib.etcd.internal.maintenance;
+
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.MaintenanceSpec;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Ends the alarm NOSPACE, or tells the user what prevents that.
+ *
+ * <p><b>Flow.</b> The first line that applies decides:
+ * <ol>
+ *   <li>all databases have room: clear the alarm
+ *   <li>a defragmentation may make room: defragment the full members
+ *   <li>it has not, and the spec allows it: delete the history, and begin again
+ *   <li>name the edits that help
+ * </ol>
+ *
+ * <p><b>Guarantees.</b> The alarm is never cleared while a member that answers is full. One member is defragmented even if its
+ * size in use is too large: etcd updates that figure only with later writes, and it counts pages that are half empty.
+ */
+final class NoSpaceSteps {
+    /** Leases that end keep raising the revision, and each compaction is followed by a defragmentation. */
+    private static final Duration BETWEEN_COMPACTIONS = Duration.ofMinutes(1);
+
+    private final MaintainedCluster cluster;
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final DefragmentationRecord record;
+    private final NextSteps next;
+    private final DefragmentationSteps defragmentation;
+
+    NoSpaceSteps(MaintainedCluster cluster, DefragmentationRecord record, NextSteps next) {
+        this.cluster = cluster;
+        this.seen = cluster.seen();
+        this.record = record;
+        this.next = next;
+        this.defragmentation = new DefragmentationSteps(cluster, record, next);
+    }
+
+    /** The same steps, with what is done about the alarm in the conditions. */
+    static NextSteps reported(MaintainedCluster cluster, NextSteps steps, String remedy, boolean blocked) {
+        String message = DatabaseReport.NO_SPACE
+                + cluster.spaces().stream()
+                        .max(Comparator.comparing(Space::size))
+                        .map(space -> ": the database has " + Space.text(space.size()) + ", of which "
+                                + Space.text(space.inUse()) + " are in use, and the quota is " + Space.text(space.quota()))
+                        .orElse("")
+                + ". " + remedy;
+        var told = steps.withPlan(steps.plan().condition(DatabaseReport.noSpace(message)));
+        boolean onlyCause = cluster.isAtRest() || steps.reason() == Reason.DEFRAGMENTING;
+        return onlyCause
+                ? told.withReason(Reason.MEMBER_COMPLAINS).withMessage(message).withBlocked(blocked)
+                : told;
+    }
+
+    NextSteps steps() {
+        var spaces = cluster.spaces();
+        var databases = Databases.of(seen).members();
+        long serving = cluster.voters().stream()
+                .filter(voter -> voter.state() == MemberState.VOTER_SERVING)
+                .count();
+        if (spaces.isEmpty() || spaces.size() < serving || databases.stream().noneMatch(Etcd.Database::noSpace)) {
+            return working(next, "The sizes are being read");
+        }
+        var full = spaces.stream().filter(Space::isFull).toList();
+        if (full.isEmpty() && !cluster.hasOtherErrors()) {
+            return disarmed(spaces);
+        }
+        if (!cluster.isAtRest()) {
+            return working(idle(), "Space is freed once all members serve, and none is being changed");
+        }
+        boolean automatic = DefragmentationPolicy.of(seen.spec()).isAutomatic();
+        boolean inVain = full.stream()
+                .anyMatch(space -> !space.wouldFit()
+                        && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
+        if (inVain) {
+            long revision = databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
+            return Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull())
+                    ? compacted(full.get(0), revision)
+                    : blocked(idle(), "To delete all history and keep the present values, set"
+                            + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
+                            + DatabaseReport.compactionAdvice(seen.spec()));
+        }
+        if (!automatic) {
+            return blocked(idle(), "To free space, set " + DefragmentationPolicy.PATH + "automatic: true, or set "
+                    + Request.PATH + "defragmentAt to the present time");
+        }
+        var steps = defragmentation.toward(full, "", "the alarm NOSPACE is raised");
+        return defragmentation
+                .whyNot(full)
+                .map(why -> blocked(steps, "No space is freed: " + why))
+                .orElseGet(() -> working(steps, "The members are being defragmented"));
+    }
+
+    private NextSteps disarmed(List<Space> spaces) {
+        var limits = new TreeMap<Long, Long>();
+        spaces.forEach(space -> limits.put(space.member().id(), space.limit()));
+        var plan = idle().plan()
+                .run(new MaintenanceAction.Disarm(cluster.membership().clusterId(), limits))
+                .event("AlarmCleared", "cleared the alarm NOSPACE: all databases have room again");
+        return working(next.withPlan(forgotten(plan, cluster, record)), "The alarm is being cleared");
+    }
+
+    /** The plan, after which nothing is remembered of an alarm. */
+    static Plan<ClusterStatus> forgotten(
+            Plan<ClusterStatus> plan, MaintainedCluster cluster, DefragmentationRecord record) {
+        return record.hasAlarm() ? plan.patch(cluster.map(), record.withCompacted(0).stored()) : plan;
+    }
+
+    private NextSteps compacted(Space full, long revision) {
+        var due = record.compacted() == 0
+                ? seen.now()
+                : cluster.names().stream()
+                        .map(record::finishedAt)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow()
+                        .plus(BETWEEN_COMPACTIONS);
+        if (revision <= record.compacted() || due.isAfter(seen.now())) {
+            return blocked(
+                    next.withPlan(NextSteps.lookingAgain(idle().plan(), seen.now(), due)),
+                    "The history is deleted, and the present values are too large: delete keys, or " + larger(full));
+        }
+        var plan = next.plan()
+                .run(new MaintenanceAction.Compact(cluster.membership().clusterId(), revision))
+                .patch(cluster.map(), record.withCompacted(revision).stored())
+                .warningEvent(
+                        "HistoryDeleted",
+                        "deleted the history before revision " + revision + " to end the alarm NOSPACE"
+                                + DatabaseReport.compactionAdvice(seen.spec()));
+        return working(next.withPlan(plan), "The history is being deleted");
+    }
+
+    private static String larger(Space full) {
+        long times = Math.max(2, full.size() * 3 / 2 / full.quota() + 1);
+        return "set spec.options.quotaBackendBytes: " + Space.text(times * full.quota());
+    }
+
+    private NextSteps idle() {
+        return defragmentation.toward(List.of(), "", "");
+    }
+
+    private NextSteps working(NextSteps steps, String what) {
+        return reported(cluster, steps, what, false);
+    }
+
+    private NextSteps blocked(NextSteps steps, String remedy) {
+        return reported(cluster, steps, remedy, true);
+    }
+}

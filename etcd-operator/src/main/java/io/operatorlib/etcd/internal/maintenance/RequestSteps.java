@@ -1,0 +1,226 @@
+package io.operatorlib.etcd.internal.maintenance;
+
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.Condition;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Accepts the requests of the spec, and reports on them.
+ *
+ * <p><b>Flow.</b> The time of a request comes → it is stored with its subjects in the {@link RequestRecord} → the rollout, the
+ * {@link DefragmentationSteps} or this class work on them → none is left, which is stored, too.
+ *
+ * <p><b>Guarantees.</b> A request acts once. It needs a time after that of the last one, so a manifest that is applied again or
+ * reverted has no effect. That time must also be after the creation of the EtcdCluster, so neither has one that is created again.
+ */
+final class RequestSteps {
+    static final String CONDITION = "RequestsCompleted";
+
+    /** The states of a request, by the reasons of the condition. The last one that any request has is reported. */
+    private enum State {
+        Completed,
+        Scheduled,
+        InProgress,
+        Refused
+    }
+
+    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final Optional<MaintainedCluster> cluster;
+    private final RequestRecord stored;
+    private final DefragmentationRecord defragmentations;
+    private final List<String> reports = new ArrayList<>();
+    private RequestRecord record;
+    private Plan<ClusterStatus> plan = Plan.withoutStatus();
+    private State state = State.Completed;
+
+    /** @param cluster empty while nothing may be done */
+    RequestSteps(Observed<ClusterSpec, ClusterStatus> seen, Optional<MaintainedCluster> cluster) {
+        this.seen = seen;
+        this.cluster = cluster;
+        this.stored = RequestRecord.of(seen);
+        this.record = stored;
+        this.defragmentations = DefragmentationRecord.of(seen);
+    }
+
+    /** The members that a request still has to defragment. */
+    static List<Space> toDefragment(
+            MaintainedCluster cluster, RequestRecord.Accepted request, DefragmentationRecord record) {
+        return cluster.spaces().stream()
+                .filter(space -> request.subjects().contains(space.name())
+                        && !record.served(space.name()).equals(request.value()))
+                .toList();
+    }
+
+    /** The steps and the condition; none if there has never been a request. */
+    Plan<ClusterStatus> plan() {
+        for (Request request : Request.values()) {
+            cancelled(request);
+            request.problem(seen.spec()).ifPresent(why -> report(State.Refused, why));
+            request.value(seen.spec()).ifPresent(value -> follow(request, value));
+        }
+        if (!record.equals(stored)) {
+            plan = plan.patch(cluster.orElseThrow().map(), record.stored());
+        }
+        return reports.isEmpty()
+                ? plan
+                : plan.condition(
+                        Condition.of(CONDITION, state == State.Completed, state.name(), String.join("; ", reports)));
+    }
+
+    private void cancelled(Request request) {
+        var last = stored.last(request).filter(accepted -> !accepted.subjects().isEmpty());
+        if (cluster.isPresent() && last.isPresent() && stored.open(request, seen.spec()).isEmpty()) {
+            record = record.with(request, last.get().value(), List.of());
+            plan = plan.event("RequestCancelled", name(request, last.get().value()) + " is no longer in the spec");
+        }
+    }
+
+    private void follow(Request request, String value) {
+        String name = name(request, value);
+        var last = stored.last(request).map(RequestRecord.Accepted::value);
+        var time = request.time(seen.spec());
+        var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), Instant.EPOCH);
+        if (stored.open(request, seen.spec()).isPresent()) {
+            goOn(request, stored.open(request, seen.spec()).orElseThrow());
+        } else if (last.equals(Optional.of(value)) && request != Request.REPLACE) {
+            report(State.Completed, name + " has ended");
+        } else if (time.filter(at -> !at.isAfter(created)).isPresent()) {
+            report(State.Completed, name + " has no effect, because the EtcdCluster was created later");
+        } else if (time.isPresent() && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
+            report(State.Completed, name + " has no effect, because the last request was for " + last.orElseThrow());
+        } else if (time.filter(seen.now()::isBefore).isPresent()) {
+            plan = NextSteps.lookingAgain(plan, seen.now(), time.get());
+            report(State.Scheduled, name + " waits for its time");
+        } else if (request == Request.REPLACE && !isMember(value)) {
+            withoutMember(value, last);
+        } else if (cluster.isEmpty() || (request == Request.MOVE_LEADER && !mayMoveLeader())) {
+            report(State.InProgress, name + " waits for the cluster");
+        } else {
+            accept(request, value, cluster.get());
+        }
+    }
+
+    private boolean isMember(String name) {
+        return cluster.map(known -> known.names().contains(name))
+                .orElseGet(() -> MemberInventory.of(seen).names().contains(name));
+    }
+
+    /** The name may be mistyped, or be that of a member which was replaced before the EtcdCluster was created again. */
+    private void withoutMember(String member, Optional<String> last) {
+        String text = name(Request.REPLACE, member) + " names no voting member";
+        report(State.Completed, text + ", or one that has been replaced");
+        if (cluster.isPresent() && !last.equals(Optional.of(member))) {
+            record = record.with(Request.REPLACE, member, List.of());
+            plan = plan.warningEvent(
+                    "RequestIgnored", text + ". The members are " + String.join(", ", cluster.get().names()));
+        }
+    }
+
+    private boolean mayMoveLeader() {
+        return state != State.InProgress
+                && !defragmentations.isBusy()
+                && cluster.filter(MaintainedCluster::isAtRest).isPresent();
+    }
+
+    private void accept(Request request, String value, MaintainedCluster known) {
+        String name = name(request, value);
+        var refusal = request == Request.MOVE_LEADER ? noSuccessor(known) : Optional.<String>empty();
+        if (refusal.isPresent()) {
+            report(State.Refused, name + refusal.get());
+            plan = plan.warningEvent("RequestRefused", name + refusal.get());
+            return;
+        }
+        var subjects = switch (request) {
+            case REPLACE -> List.of(value);
+            case DEFRAGMENT -> known.names();
+            case MOVE_LEADER -> List.of(known.leader().orElseThrow().name());
+            case RESTART -> known.inventory().pods().values().stream()
+                    .filter(pod -> !pod.madeAt().isAfter(Instant.parse(value)))
+                    .map(PodView::uid)
+                    .toList();
+        };
+        record = record.with(request, value, subjects);
+        plan = plan.event("RequestAccepted", name + (subjects.isEmpty() ? ": all pods are newer" : " is carried out"));
+        report(State.InProgress, name + " is carried out");
+    }
+
+    private Optional<String> noSuccessor(MaintainedCluster known) {
+        String to = Request.of(seen.spec()).moveLeaderTo();
+        if (to != null && !known.names().contains(to)) {
+            return Optional.of(" is refused, because moveLeaderTo names no voting member: choose one of "
+                    + String.join(", ", known.names()));
+        }
+        return to == null && known.names().size() == 1
+                ? Optional.of(" is refused, because there is no other member: remove it")
+                : Optional.empty();
+    }
+
+    private void goOn(Request request, RequestRecord.Accepted accepted) {
+        String name = name(request, accepted.value());
+        if (cluster.isEmpty()) {
+            report(State.InProgress, name + " waits for the cluster");
+            return;
+        }
+        var known = cluster.get();
+        if (known.isAtRest() && isDone(request, accepted, known)) {
+            record = record.with(request, accepted.value(), List.of());
+            plan = plan.event("RequestCompleted", name + " has been carried out");
+            report(State.InProgress, name + " is carried out");
+            return;
+        }
+        var obstacle = switch (request) {
+            case DEFRAGMENT -> new DefragmentationSteps(known, defragmentations, known.core())
+                    .whyNot(toDefragment(known, accepted, defragmentations))
+                    .map(why -> " waits: " + why);
+            case MOVE_LEADER -> noSuccessor(known);
+            case REPLACE, RESTART -> known.core()
+                    .target()
+                    .filter(target -> target.state() == RolloutTarget.State.REFUSED)
+                    .map(target -> " waits, because another edit is refused: see the condition SpecAccepted");
+        };
+        if (request == Request.MOVE_LEADER && obstacle.isEmpty() && mayMoveLeader()) {
+            String to = Request.of(seen.spec()).moveLeaderTo();
+            plan = plan.run(known.moveLeader(known.voters().stream()
+                    .filter(voter -> to == null ? !voter.leader() : voter.name().equals(to))
+                    .findFirst()
+                    .orElseThrow()));
+        }
+        report(State.InProgress, name + obstacle.orElse(" is carried out"));
+    }
+
+    private boolean isDone(Request request, RequestRecord.Accepted accepted, MaintainedCluster known) {
+        var subjects = accepted.subjects();
+        String to = Request.of(seen.spec()).moveLeaderTo();
+        return switch (request) {
+            case REPLACE -> !known.names().contains(accepted.value());
+            case RESTART -> known.inventory().pods().values().stream()
+                    .noneMatch(pod -> subjects.contains(pod.uid()) && known.names().contains(pod.name()));
+            case DEFRAGMENT -> known.names().stream()
+                    .filter(subjects::contains)
+                    .allMatch(member -> defragmentations.served(member).equals(accepted.value()));
+            case MOVE_LEADER -> known.leader()
+                    .filter(leader -> to == null ? !subjects.contains(leader.name()) : leader.name().equals(to))
+                    .isPresent();
+        };
+    }
+
+    private static String name(Request request, String value) {
+        return request.field() + " " + value;
+    }
+
+    private void report(State of, String text) {
+        reports.add(text);
+        state = of.compareTo(state) > 0 ? of : state;
+    }
+}

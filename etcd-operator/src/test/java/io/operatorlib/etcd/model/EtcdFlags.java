@@ -25,7 +25,8 @@ public record EtcdFlags(
         String token,
         boolean hasV2Flag,
         List<String> listens,
-        boolean hasPeerCertificate) {
+        boolean hasPeerCertificate,
+        long quota) {
 
     /** Parses a command line, in both forms that etcd accepts: {@code --flag=value} and {@code --flag value}. */
     public static EtcdFlags parse(List<String> command) {
@@ -68,7 +69,8 @@ public record EtcdFlags(
                 given.getOrDefault("initial-cluster-token", "etcd-cluster"),
                 given.containsKey("enable-v2"),
                 Stream.concat(peers.stream(), clients.stream()).toList(),
-                given.containsKey("peer-cert-file"));
+                given.containsKey("peer-cert-file"),
+                Long.parseLong(given.getOrDefault("quota-backend-bytes", "2147483648")));
     }
 
     /** The URL at which it listens for those that use the advertised one. */

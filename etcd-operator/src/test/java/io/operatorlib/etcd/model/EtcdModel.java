@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.model;
 
 import io.operatorlib.etcd.model.integrity.ModelCorruption;
+import io.operatorlib.etcd.model.database.ModelDatabases;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.auth.ModelAuth;
 import io.operatorlib.spi.Scheduler;
@@ -25,13 +26,14 @@ import java.util.function.UnaryOperator;
  * <p><b>Guarantees.</b> {@link #violations()} records acknowledged writes that a later leader does not have, and all other
  * violations of invariants.
  *
- * <p><b>Limits.</b> It has no watches, leases, compactions or alarms.
+ * <p><b>Limits.</b> It has no watches or leases, and the sizes of databases do not follow their keys.
  */
 public final class EtcdModel {
     /** etcd's HealthInterval: membership changes are refused until peers have been connected for this time. */
     public static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
 
     private final ModelAuth auth = new ModelAuth();
+    private final ModelDatabases databases = new ModelDatabases(this, this::after);
     private final Scheduler scheduler;
     private final ModelCorruption corruption = new ModelCorruption(this);
     private final Runnable changed;
@@ -85,7 +87,7 @@ public final class EtcdModel {
     }
 
     /** Reports a change that affects no connection and no role. */
-    void changed() {
+    public void changed() {
         changed.run();
     }
 
@@ -388,6 +390,11 @@ public final class EtcdModel {
     /** Transfers leadership; returns whether that succeeded. */
     boolean transfer(EtcdProcess leader, EtcdProcess successor) {
         return raft.transfer(leader, successor);
+    }
+
+    /** The sizes of the databases, and the alarm NOSPACE. */
+    public ModelDatabases databases() {
+        return databases;
     }
 
     /** The users and roles, which all clusters of a model share. */

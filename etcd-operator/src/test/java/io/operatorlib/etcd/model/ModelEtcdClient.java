@@ -1,7 +1,9 @@
 package io.operatorlib.etcd.model;
 
+import java.util.stream.Stream;
 import java.util.function.Function;
 import io.operatorlib.etcd.EtcdIntegrity;
+import java.util.Collections;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
@@ -115,7 +117,7 @@ public final class ModelEtcdClient implements Etcd {
                     return new Membership.Silent("it has not caught up with the leader");
                 }
                 return peer.learner() || model.canRead(process.get())
-                        ? new Membership.Serving(process.get().release.toString(), model.corruption().errors())
+                        ? new Membership.Serving(process.get().release.toString(), Stream.concat(model.corruption().errors().stream(), model.databases().errors().stream()).toList())
                         : new Membership.Silent("no read by quorum within " + TIME_OUT);
             }
         }
@@ -198,6 +200,35 @@ public final class ModelEtcdClient implements Etcd {
                 model.running(asked.dir.clusterId()).forEach(process -> process.dir.saveSnapshot());
             }
         });
+    }
+
+    @Override
+    public List<Database> databases(long clusterId, List<Endpoint> endpoints) {
+        sleep(ROUND_TRIP);
+        return ports.call(
+                "etcd databases " + Long.toHexString(clusterId),
+                () -> endpoints.stream()
+                        .flatMap(endpoint -> member(clusterId, endpoint).stream())
+                        .filter(process -> !process.defragments)
+                        .map(model.databases()::status)
+                        .toList());
+    }
+
+    @Override
+    public void defragment(Endpoint member, Duration atMost) {
+        var waits = new ArrayList<>(List.of(atMost));
+        change("etcd defragment " + member.peerUrl(), member, atMost, asked -> waits.add(model.databases().defragment(asked)));
+        sleep(Collections.min(waits));
+    }
+
+    @Override
+    public void compact(Endpoint ask, long revision, Duration atMost) {
+        change("etcd compact", ask, atMost, asked -> model.databases().compact(revision));
+    }
+
+    @Override
+    public void clearNoSpaceAlarms(Endpoint ask, Duration atMost) {
+        change("etcd disarm NOSPACE", ask, atMost, asked -> model.databases().disarm());
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** The faults of an etcd cluster: of its members, of the objects that it consists of, and of its spec. */
-final class EtcdFaults {
+public final class EtcdFaults {
     private static final String DEFAULT = "/api/v1/namespaces/default";
     private static final String HEADLESS_SERVICE = DEFAULT + "/services/" + TestCluster.NAME;
     private static final String CLIENT_SERVICE = DEFAULT + "/services/" + TestCluster.NAME + "-client";
@@ -28,7 +28,7 @@ final class EtcdFaults {
     private EtcdFaults() {}
 
     /** Faults of processes and connections, and lost history of the API server. */
-    static ChaosScenario<TestCluster> ofProcesses(ChaosScenario<TestCluster> scenario) {
+    public static ChaosScenario<TestCluster> ofProcesses(ChaosScenario<TestCluster> scenario) {
         return scenario.fault(Fault.once("a process dies", Kind.PODS, EtcdFaults::kill))
                 .fault(Fault.lasting("a member stands still", Kind.PODS, EtcdFaults::pause))
                 .fault(Fault.lasting("two members are cut off", Kind.NETWORK, EtcdFaults::cut))
@@ -96,13 +96,13 @@ final class EtcdFaults {
     }
 
     /** The loss of a pod with its data. */
-    static Fault<TestCluster> aPodAndItsData() {
+    public static Fault<TestCluster> aPodAndItsData() {
         return Fault.once("a pod and its data are lost", Kind.PODS, EtcdFaults::losePod)
                 .destructive();
     }
 
     /** The loss of a pod whose volume stays. */
-    static Fault<TestCluster> aPod() {
+    public static Fault<TestCluster> aPod() {
         return Fault.once(
                 "a pod is deleted",
                 Kind.PODS,

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.sim;
 
+import java.time.Instant;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.EtcdModel;
@@ -29,6 +30,9 @@ final class RolloutChecks {
     /** The members that the operator has taken down, with the process that ran then. */
     private final Map<String, EtcdProcess> changed = new TreeMap<>();
 
+    /** The last requested restart; a plan for it may still run when the request is removed. */
+    private Instant restartAt = Instant.MIN;
+
     RolloutChecks(SimCluster cluster, EtcdModel model) {
         this.cluster = cluster;
         this.model = model;
@@ -41,7 +45,18 @@ final class RolloutChecks {
         boolean hasRestored = cluster.get(TestCluster.PODS + "/" + member)
                 .filter(found -> !Json.objects(found, "spec", "initContainers").isEmpty())
                 .isPresent();
-        return pod.isPresent() && claim.isPresent() && (!pod.equals(claim) || hasRestored || closesPeerPort(member));
+        return pod.isPresent() && claim.isPresent() && (!pod.equals(claim) || hasRestored || closesPeerPort(member) || isToRestart(member));
+    }
+
+    /** Tells whether the pod of a member is older than a restart that the user has requested. */
+    private boolean isToRestart(String member) {
+        cluster.get(TestCluster.CLUSTERS + "/" + TestCluster.NAME)
+                .map(etcd -> Json.text(etcd, "spec", "maintenance", "requests", "restartAt"))
+                .filter(time -> !time.isEmpty())
+                .ifPresent(time -> restartAt = Instant.parse(time));
+        return cluster.get(TestCluster.PODS + "/" + member)
+                .filter(pod -> !Instant.parse(Json.text(pod, "metadata", "creationTimestamp")).isAfter(restartAt))
+                .isPresent();
     }
 
     /** Tells whether the user has asked to repair the peer port, and the pod of a member lacks that repair. */

@@ -332,6 +332,10 @@ public final class TestCluster {
         return state;
     }
 
+    public Sim sim() {
+        return sim;
+    }
+
     public EtcdModel model() {
         return model;
     }

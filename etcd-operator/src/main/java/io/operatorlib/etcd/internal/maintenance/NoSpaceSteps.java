@@ -72,7 +72,9 @@ final class NoSpaceSteps {
             return working(next, "The sizes are being read");
         }
         var full = spaces.stream().filter(Space::isFull).toList();
-        if (full.isEmpty() && !cluster.hasOtherErrors()) {
+        // a member that is being stopped still has its former quota
+        boolean stopping = cluster.voters().stream().anyMatch(voter -> voter.state() == MemberState.VOTER_LEAVING);
+        if (full.isEmpty() && !stopping && !cluster.hasOtherErrors()) {
             return disarmed(spaces);
         }
         if (!cluster.isAtRest()) {

@@ -286,8 +286,8 @@ final class ClusterReconcilerTest {
         var cluster = new ClusterFixture(THREE).formed();
         cluster.alarms = List.of("memberID:1 alarm:NOSPACE");
         assertThat(cluster.known().reason("Ready")).isEqualTo("False MemberComplains");
-        assertThat(cluster.reason("Available")).startsWith("True");
-        assertThat(cluster.plan().conditions().toString()).contains("db-a reports: memberID:1 alarm:NOSPACE");
+        assertThat(cluster.reason("Available")).isEqualTo("False NoSpace");
+        assertThat(cluster.message("Ready")).containsOnlyOnce("NOSPACE");
         assertThat(cluster.steps()).isEmpty();
     }
 

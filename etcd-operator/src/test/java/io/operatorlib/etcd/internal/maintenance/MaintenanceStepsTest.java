@@ -1,0 +1,209 @@
+package io.operatorlib.etcd.internal.maintenance;
+
+import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
+import io.operatorlib.Plan;
+import io.operatorlib.Step;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The decisions of maintenance, and what they tell the user. The leader is db-c. */
+final class MaintenanceStepsTest {
+    private static final String SMALL = ",'options':{'quotaBackendBytes':'16Mi'}";
+    private static final String NOSPACE = "memberID:1 alarm:NOSPACE ";
+
+    private static String spec(String more) {
+        return "{'size':3,'version':'3.6.16'" + more + "}";
+    }
+
+    private static ClusterFixture cluster(String more, long size, long inUse, String... alarms) {
+        var cluster = new ClusterFixture(spec(more)).formed();
+        cluster.alarms = List.of(alarms);
+        return sized(cluster.known(), size, inUse);
+    }
+
+    private static ClusterFixture sized(ClusterFixture cluster, long size, long inUse) {
+        cluster.databases = new Databases(cluster.membership.known().orElseThrow().members().stream()
+                .map(member -> new Etcd.Database(member.id(), size * MIB, inUse * MIB, 7, !cluster.alarms.isEmpty()))
+                .toList());
+        return cluster;
+    }
+
+    /** Carries out the writes of plans until one has an action, and returns that; empty if none does. */
+    private static String action(ClusterFixture cluster) {
+        for (int i = 0; i < 5; i++) {
+            var steps = cluster.steps();
+            for (Step step : cluster.plan().steps()) {
+                if (step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
+                    cluster.budgets.clear();
+                    cluster.budgets.add(budget);
+                } else if (step instanceof Step.Patch patch) {
+                    new Gson()
+                            .toJsonTree(patch.patch())
+                            .getAsJsonObject()
+                            .getAsJsonObject("metadata")
+                            .getAsJsonObject("annotations")
+                            .asMap()
+                            .forEach((key, value) ->
+                                    cluster.maps.get(0).getMetadata().putAnnotationsItem(key, value.getAsString()));
+                }
+            }
+            var action = steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
+            if (action.isPresent()) {
+                return action.get();
+            }
+        }
+        return "";
+    }
+
+    private static List<String> warnings(ClusterFixture cluster) {
+        return cluster.plan().events().stream().filter(Plan.Note::warning).map(Plan.Note::message).toList();
+    }
+
+    @Test
+    void aFollowerBeginsWhileTheClusterStaysReady() {
+        var cluster = cluster("", 900, 100);
+        assertThat(cluster.reason("Ready")).isEqualTo("True Defragmenting");
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+    }
+
+    @Test
+    void nothingBeginsWhileAnythingElseIsWrong() {
+        var unready = cluster("", 900, 100);
+        pod(unready, "db-b").getStatus().getConditions().get(0).setStatus("False");
+        assertThat(List.of(
+                        unready,
+                        cluster(",'paused':true", 900, 100),
+                        cluster("", 900, 100, "memberID:1 alarm:CORRUPT "),
+                        cluster(SMALL, 16, 1, NOSPACE, "memberID:1 alarm:CORRUPT "),
+                        cluster(SMALL, 1, 1, NOSPACE, "memberID:1 alarm:CORRUPT ")))
+                .allSatisfy(cluster -> assertThat(action(cluster)).doesNotContain("Defragment", "Disarm", "Compact"));
+    }
+
+    private static V1Pod pod(ClusterFixture cluster, String name) {
+        return Objects.requireNonNull(cluster.pods.get(name));
+    }
+
+    @Test
+    void theProbeOfAnEarlierReleaseAllowsOnlyShortDefragmentations() {
+        for (long inUse : List.of(100L, 1000L)) {
+            var cluster = cluster("", 1900, inUse);
+            cluster.pods.values().forEach(pod -> pod.getSpec()
+                    .getContainers()
+                    .get(0)
+                    .getLivenessProbe()
+                    .getHttpGet()
+                    .setPath("/livez"));
+            assertThat(action(cluster)).isEqualTo(inUse == 100 ? "Defragment[db-a]" : "");
+            assertThat(warnings(cluster).toString().contains("restartAt")).isEqualTo(inUse != 100);
+        }
+        assertThat(action(cluster("", 1900, 1000))).isEqualTo("Defragment[db-a]");
+    }
+
+    @Test
+    void aVolumeNeedsRoomForASecondCopy() {
+        var cluster = cluster(",'storage':{'emptyDir':{'sizeLimit':'1Gi'}}", 700, 300);
+        assertThat(action(cluster)).isEmpty();
+        assertThat(warnings(cluster)).anyMatch(text -> text.endsWith("raise spec.storage.emptyDir.sizeLimit to 4352Mi"));
+        assertThat(action(sized(cluster, 700, 100))).isEqualTo("Defragment[db-a]");
+    }
+
+    @Test
+    void historyIsKeptUnlessTheSpecAllowsItsDeletion() {
+        var cluster = cluster(SMALL, 16, 16, NOSPACE);
+        assertThat(action(cluster)).as("the size in use may be stale").isEqualTo("Defragment[db-a]");
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.reason("Progressing")).isEqualTo("False MemberComplains");
+        assertThat(cluster.message("Ready"))
+                .isEqualTo("etcd refuses writes with the alarm NOSPACE: the database has 16Mi, of which 16Mi are in use, and"
+                        + " the quota is 16Mi. To delete all history and keep the present values, set"
+                        + " spec.maintenance.compactWhenFull: true; or set spec.options.quotaBackendBytes: 32Mi. To keep the"
+                        + " history from growing, set spec.options.autoCompactionMode: periodic and"
+                        + " autoCompactionRetention: 1h");
+
+        cluster.edited(spec(SMALL + ",'maintenance':{'compactWhenFull':true}"));
+        assertThat(action(cluster)).isEqualTo("Compact[to 7]");
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.message("WithinQuota")).contains("the present values are too large: delete keys");
+        assertThat(action(sized(cluster, 2, 2))).isEqualTo("Disarm[NOSPACE]");
+    }
+
+    @Test
+    void theAlarmIgnoresTheWindowButNotTheSwitch() {
+        String closed = ",'maintenance':{'defragmentation':{'window':{'start':'05:00','end':'06:00'}}}";
+        assertThat(action(cluster(SMALL + closed, 15, 2))).isEmpty();
+        assertThat(action(cluster(SMALL + closed, 16, 2, NOSPACE))).isEqualTo("Defragment[db-a]");
+        var off = cluster(SMALL + ",'maintenance':{'defragmentation':{'automatic':false}}", 16, 2, NOSPACE);
+        assertThat(action(off)).isEmpty();
+        assertThat(off.message("Ready")).contains("automatic: true", "defragmentAt");
+    }
+
+    @Test
+    void theStatusWarnsAtFourFifthsOfTheQuotaAndIgnoresSmallChanges() {
+        var cluster = cluster("", 1600, 1590);
+        assertThat(cluster.reason("WithinQuota")).isEqualTo("True EnoughSpace");
+        cluster.status = cluster.plan().status();
+        assertThat(sized(cluster, 1630, 1570).plan().status()).isEqualTo(cluster.status);
+        assertThat(sized(cluster, 1640, 1640).reason("WithinQuota")).isEqualTo("False NearlyFull");
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(warnings(cluster)).singleElement().asString().contains("quota of 2Gi", "autoCompactionMode");
+    }
+
+    /** The cluster was created a minute before 2030. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'defragmentAt':'2030-01-01T00:00:00Z'                       | Defragment[db-a] | False InProgress
+            'defragmentAt':'2030-01-01T01:00:00+01:00'                  | Defragment[db-a] | False InProgress
+            'defragmentAt':'2030-01-01T00:00:01Z'                       | ""               | False Scheduled
+            'defragmentAt':'2029-12-31T23:59:00Z'                       | ""               | True Completed
+            'defragmentAt':'2030-02-30T00:00:00Z'                       | ""               | False Refused
+            'defragmentAt':''                                           | ""               | none
+            'moveLeaderAt':'2030-01-01T00:00:00Z'                       | MoveLeader[to db-a | False InProgress
+            'moveLeaderAt':'2030-01-01T00:00:00Z','moveLeaderTo':'db-b' | MoveLeader[to db-b | False InProgress
+            'moveLeaderAt':'2030-01-01T00:00:00Z','moveLeaderTo':'db-c' | ""               | True Completed
+            'moveLeaderAt':'2030-01-01T00:00:00Z','moveLeaderTo':'db-x' | ""               | False Refused
+            'restartAt':'2030-01-01T00:00:00Z'                          | create Pod       | False InProgress
+            'replaceMember':'db-b'                                      | create Pod       | False InProgress
+            'replaceMember':'db-x'                                      | ""               | True Completed
+            """)
+    void aRequestIsCarriedOutOrAnswered(String requests, String action, String condition) {
+        var cluster = cluster(",'maintenance':{'requests':{" + requests + "}}", 1, 1);
+        assertThat(action(cluster).replaceAll(" [0-9a-f]+]", "")).isEqualTo(action);
+        assertThat(cluster.reason("RequestsCompleted")).isEqualTo(condition);
+    }
+
+    @Test
+    void aRequestThatIsRemovedIsCancelledAndDoesNotReturn() {
+        String request = ",'maintenance':{'requests':{'restartAt':'2030-01-01T00:00:00Z'}}";
+        var cluster = cluster(request, 1, 1);
+        assertThat(action(cluster)).isEqualTo("create Pod");
+        assertThat(action(cluster.edited(spec("")))).isEmpty();
+        assertThat(action(cluster.edited(spec(request)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'defragmentation':{'window':{'start':'01:00','end':'02:00','timeZone':'Mars/Gale'}} | Europe/Berlin
+            'defragmentation':{'window':{'start':'25:00','end':'02:00'}}                        | 22:30
+            'defragmentation':{'minimumGain':'100'}                                             | 1Mi or more
+            'defragmentation':{'minimumGain':'much'}                                            | 1Mi or more
+            'requests':{'restartAt':'now'}                                                      | 2030-12-24T02:30:00Z
+            'requests':{'moveLeaderTo':'db-a'}                                                  | set moveLeaderAt
+            """)
+    void aMistakeIsNamedWithItsCorrection(String maintenance, String advice) {
+        var cluster = cluster(",'maintenance':{" + maintenance + "}", 1, 1);
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
+        assertThat(cluster.message("SpecAccepted")).contains(advice);
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+    }
+}

@@ -45,7 +45,11 @@ record History(int minor, int size, boolean volumes, boolean secured, List<Step>
         RECREATE_RESTORE(3),
         RECREATE_BACKUPS(1),
         RECREATE_CLUSTER(1),
-        RECREATE_EMPTY(1);
+        RECREATE_EMPTY(1),
+        DEFRAGMENT(2),
+        RESTART(2),
+        MOVE_LEADER(2),
+        REPLACE_MEMBER(2);
 
         private final int weight;
 

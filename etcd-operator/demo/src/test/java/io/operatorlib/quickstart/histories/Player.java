@@ -46,6 +46,7 @@ final class Player {
 
     private final History history;
     private final Site site;
+    private final Requests requests;
     private final ObjectStore store;
     private final Map<Integer, String> versions;
     private final Expected expected = new Expected();
@@ -63,6 +64,7 @@ final class Player {
     Player(History history, Site site, ObjectStore store, Map<Integer, String> versions) {
         this.history = history;
         this.site = site;
+        this.requests = new Requests(site);
         this.store = store;
         this.versions = versions;
         this.minor = history.minor();
@@ -112,6 +114,10 @@ final class Player {
             case RECREATE_BACKUPS -> recreateBackups();
             case RECREATE_CLUSTER -> recreateCluster(choice);
             case RECREATE_EMPTY -> recreateEmpty();
+            case DEFRAGMENT -> requested(requests::defragment);
+            case RESTART -> requested(requests::restart);
+            case MOVE_LEADER -> requested(() -> requests.moveLeader(choice));
+            case REPLACE_MEMBER -> requested(() -> requests.replace(choice));
         }
     }
 
@@ -126,6 +132,11 @@ final class Player {
                         + security.spec()
                         + more);
         site.awaitAtRest(name, history.size(), security);
+    }
+
+    private void requested(Runnable request) {
+        request.run();
+        awaitAtRest();
     }
 
     private void awaitAtRest() {
@@ -337,7 +348,7 @@ final class Player {
     private void recreate(String more) {
         site.delete("EtcdCluster", "db");
         restore = null;
-        create("db", more);
+        create("db", more + requests.spec());
     }
 
     /** The keys of the operator's own are left out. */
@@ -359,6 +370,7 @@ final class Player {
     }
 
     private void check() throws IOException {
+        requests.requireNoneOpen();
         for (int member = 0; member < history.size(); member++) {
             var served = served("db", member);
             var life = expected.life();

@@ -56,7 +56,7 @@ public final class DatabaseReport {
     static String compactionAdvice(ClusterSpec spec) {
         return spec.options() != null && spec.options().autoCompactionMode() != null
                 ? ""
-                : ". To keep the history from growing, set spec.options.autoCompactionMode: periodic and"
+                : ". If no client compacts the history, set spec.options.autoCompactionMode: periodic and"
                         + " autoCompactionRetention: 1h";
     }
 

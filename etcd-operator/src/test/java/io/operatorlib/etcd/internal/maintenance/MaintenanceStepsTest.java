@@ -113,7 +113,7 @@ final class MaintenanceStepsTest {
     void aVolumeNeedsRoomForASecondCopy() {
         var cluster = cluster(",'storage':{'emptyDir':{'sizeLimit':'1Gi'}}", 700, 300);
         assertThat(action(cluster)).isEmpty();
-        assertThat(warnings(cluster)).anyMatch(text -> text.endsWith("raise spec.storage.emptyDir.sizeLimit to 4352Mi"));
+        assertThat(warnings(cluster)).anyMatch(text -> text.endsWith("raise spec.storage.emptyDir.sizeLimit to 3Gi"));
         assertThat(action(sized(cluster, 700, 100))).isEqualTo("Defragment[db-a]");
     }
 
@@ -126,8 +126,8 @@ final class MaintenanceStepsTest {
         assertThat(cluster.message("Ready"))
                 .isEqualTo("etcd refuses writes with the alarm NOSPACE: the database has 16Mi, of which 16Mi are in use, and"
                         + " the quota is 16Mi. To delete all history and keep the present values, set"
-                        + " spec.maintenance.compactWhenFull: true; or set spec.options.quotaBackendBytes: 32Mi. To keep the"
-                        + " history from growing, set spec.options.autoCompactionMode: periodic and"
+                        + " spec.maintenance.compactWhenFull: true; or set spec.options.quotaBackendBytes: 32Mi. If no client"
+                        + " compacts the history, set spec.options.autoCompactionMode: periodic and"
                         + " autoCompactionRetention: 1h");
 
         cluster.edited(spec(SMALL + ",'maintenance':{'compactWhenFull':true}"));

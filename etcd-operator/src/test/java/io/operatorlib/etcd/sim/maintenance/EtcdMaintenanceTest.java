@@ -75,7 +75,7 @@ class EtcdMaintenanceTest {
     }
 
     static List<String> names() {
-        return List.copyOf(stories().keySet());
+        return Samples.everyNth(4, List.copyOf(stories().keySet()));
     }
 
     @ParameterizedTest

@@ -278,8 +278,9 @@ public record Controller<S, T>(
     }
 
     /**
-     * Reads objects that a resource names, such as a Secret, every 15 seconds instead of watching all objects of their
-     * kind. The reconciler gets the result of the source from {@link Observed#externalState}.
+     * Reads objects that a resource names, such as a Secret, with no other permission than {@code get}. The source is called every
+     * 15 seconds, and the reconciler gets its result from {@link Observed#externalState}. If the operator may also list and watch
+     * the kind, it requests an object only when that has changed, and then calls the source at once.
      */
     public <O extends KubernetesObject, E> Controller<S, T> reads(
             Class<O> kind, Class<E> type, ReferenceSource<S, T, O, E> source) {

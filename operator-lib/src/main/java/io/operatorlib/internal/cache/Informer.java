@@ -145,6 +145,11 @@ public final class Informer {
         servedChanged = Optional.of(changed);
     }
 
+    /** Lets the informer end without a warning if it lacks a permission. Called before {@link #start}. */
+    public void dispensable() {
+        retries.dispensable();
+    }
+
     /** Adds a handler. It is notified of all stored objects before this returns, and of every change from then on. */
     public void add(ChangeHandler handler) {
         store.add(handler);
@@ -248,7 +253,7 @@ public final class Informer {
     void run() {
         InformerState state = new InformerState.Listing();
         try {
-            while (!stopped) {
+            while (!stopped && !retries.givesUp()) {
                 if (state instanceof InformerState.Watching watching && !relists.waiting()) {
                     state = watch(watching);
                 } else {

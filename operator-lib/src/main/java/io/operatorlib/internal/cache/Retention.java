@@ -11,6 +11,19 @@ public interface Retention {
     /** Keeps the content of all objects. */
     Retention ALL = object -> true;
 
+    /** Keeps no content, and requests none. */
+    Retention METADATA = new Retention() {
+        @Override
+        public boolean keeps(JsonObject object) {
+            return false;
+        }
+
+        @Override
+        public boolean metadataSuffices(ListQuery query) {
+            return true;
+        }
+    };
+
     /** Tells whether to keep the content of an object that has arrived. */
     boolean keeps(JsonObject object);
 

@@ -35,6 +35,7 @@ final class Retries {
     private final Scheduler.Gate woken;
     private int failures;
     private boolean synced;
+    private boolean dispensable;
     private volatile boolean stopped;
     private volatile InformerHealth health;
 
@@ -48,6 +49,15 @@ final class Retries {
 
     InformerHealth health() {
         return health;
+    }
+
+    /** Lets a missing permission be no reason for a warning or a retry. */
+    void dispensable() {
+        dispensable = true;
+    }
+
+    boolean givesUp() {
+        return dispensable && health.forbidden();
     }
 
     /** All objects have been listed. */
@@ -111,6 +121,9 @@ final class Retries {
         // a failure tells nothing about whether the kind is served
         health = new InformerHealth(
                 query.kind().toString(), synced, failures, verb + ": " + why, health.absent(), forbidden, since);
+        if (givesUp()) {
+            return;
+        }
         // the API server asks the first client of a new CRD to wait while it fills its cache
         boolean expected = !synced && failures == 1 && !atLeast.isZero();
         LOG.atLevel(expected ? Level.INFO : Level.WARN)

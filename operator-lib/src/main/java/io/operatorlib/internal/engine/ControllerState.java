@@ -40,6 +40,7 @@ final class ControllerState<S, T> {
                 outcomes,
                 causing(externalStateChanged),
                 causing(sameAfterAction));
+        observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);
     }

@@ -80,7 +80,7 @@ final class EventMapper<S, T> {
     void follow(Caches caches, String applier) {
         KindRef primary = KindRef.of(controller.kind());
         caches.follow(primary, change -> {
-            state.observer.watched().forEach(watched -> watched.resourceChanged(change));
+            state.observer.resourceChanged(change, !isImperative());
             wakeWaiting(primary, change);
             primaryChanged(primary, change);
         });
@@ -116,9 +116,13 @@ final class EventMapper<S, T> {
                                 key, selector.kind(), change, change.key() + ", which concerns it, has changed")));
     }
 
-    // such a reconciler reads any object from the caches
     private Interest unlessImperative(Interest interest) {
-        return controller.reconciler() instanceof ImperativeReconciler ? Interest.ALL : interest;
+        return isImperative() ? Interest.ALL : interest;
+    }
+
+    /** Such a reconciler reads any object from the caches. */
+    private boolean isImperative() {
+        return controller.reconciler() instanceof ImperativeReconciler;
     }
 
     /** A kind was installed or removed: each resource may need other objects now. */

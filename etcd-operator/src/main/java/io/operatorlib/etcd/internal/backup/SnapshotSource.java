@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.operatorlib.ResourceKey;
+import java.util.Set;
+
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
@@ -119,10 +122,9 @@ record SnapshotSource(
         return resource.flatMap(ClusterCopy::userSecret);
     }
 
-    /** Tells whether a backup is that of a cluster. */
-    static boolean concerns(Resource<BackupSpec, BackupStatus> backup, ClusterCopy cluster) {
-        return cluster.namespace().equals(backup.meta().namespace())
-                && cluster.name().equals(name(backup));
+    /** The cluster of a backup. */
+    static Set<ResourceKey> cluster(Resource<BackupSpec, BackupStatus> backup) {
+        return Set.of(new ResourceKey(backup.meta().namespace(), name(backup)));
     }
 
     private static String name(Resource<BackupSpec, BackupStatus> backup) {

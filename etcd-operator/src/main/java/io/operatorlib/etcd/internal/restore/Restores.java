@@ -30,14 +30,17 @@ public final class Restores {
     public static Controller<RestoreSpec, RestoreStatus> controller(OperatorImage image) {
         return image.watchedBy(Controller.of(RestoreSpec.KIND)
                         .owns(RestoreRequest.SELECTION)
-                        .watches(
-                                RestoredCluster.SELECTION,
-                                (restore, cluster) -> concerns(restore, cluster.namespace(), cluster.name()))
+                        .references(RestoredCluster.SELECTION, Restores::cluster)
                         .watches(
                                 Progress.SELECTION,
                                 (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))
                         .watches(PODS, Restores::restore))
                 .reconcile(seen -> RestoreReconciler.plan(seen, image.in(seen)));
+    }
+
+    private static Set<ResourceKey> cluster(Resource<RestoreSpec, RestoreStatus> restore) {
+        String cluster = restore.spec().cluster();
+        return cluster == null ? Set.of() : Set.of(new ResourceKey(restore.meta().namespace(), cluster));
     }
 
     private static boolean concerns(Resource<RestoreSpec, RestoreStatus> restore, String namespace, String cluster) {

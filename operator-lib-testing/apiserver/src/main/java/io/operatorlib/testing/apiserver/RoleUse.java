@@ -1,5 +1,6 @@
 package io.operatorlib.testing.apiserver;
 
+import java.util.Map;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
@@ -22,6 +23,7 @@ public final class RoleUse {
     private final Rbac rbac;
     private final Caller alone;
     private final Set<Attributes> granted = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> tried = new ConcurrentHashMap<>(); // the verbs, by resource
     private final List<LoggedRequest> forbidden = new CopyOnWriteArrayList<>();
 
     RoleUse(Rbac rbac, Caller caller) {
@@ -34,6 +36,7 @@ public final class RoleUse {
         if (!request.caller().equals(alone.name())) {
             return;
         }
+        verbs(request.qualifiedResource()).add(request.verb());
         if (request.status() == 403) {
             forbidden.add(request);
             return;
@@ -51,9 +54,24 @@ public final class RoleUse {
         granted.add(new Attributes(verb, request.group(), resource, request.namespace(), name, ""));
     }
 
-    /** The forbidden requests, in order. */
+    /**
+     * The forbidden requests, in order. A watch does not count if the caller reads the objects of its kind only one by one: that is
+     * how {@code Controller.reads} finds out that it has to poll.
+     */
     public List<LoggedRequest> forbidden() {
-        return List.copyOf(forbidden);
+        return forbidden.stream().filter(request -> !isDispensable(request)).toList();
+    }
+
+    private boolean isDispensable(LoggedRequest request) {
+        if (!request.verb().equals("watch") || !request.name().isEmpty()) {
+            return false;
+        }
+        Set<String> verbs = verbs(request.qualifiedResource());
+        return verbs.contains("get") && !verbs.contains("list");
+    }
+
+    private Set<String> verbs(String qualifiedResource) {
+        return tried.computeIfAbsent(qualifiedResource, any -> ConcurrentHashMap.newKeySet());
     }
 
     /** The permissions that no request used, for example {@code delete pods}, sorted. */

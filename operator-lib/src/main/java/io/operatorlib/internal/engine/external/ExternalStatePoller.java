@@ -139,6 +139,12 @@ public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListe
         return List.of(Json.object(metadata, "labels"), Json.object(metadata, "annotations"));
     }
 
+    /** Polls one state of a resource early, because an object that its source has read has changed. */
+    public void inputChanged(ResourceKey key, Class<?> type) {
+        table.inputChanged(new Slot(key, type), scheduler.nanoTime());
+        gate.open();
+    }
+
     /** Repeats the failed polls of a resource, because an object that it owns or watches has changed. */
     public void objectChanged(ResourceKey key) {
         if (!observations.isEmpty()) {

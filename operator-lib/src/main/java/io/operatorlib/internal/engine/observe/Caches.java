@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.cache.Retention;
+
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 import java.util.Objects;
@@ -41,6 +45,8 @@ public final class Caches {
     private volatile Map<WatchSelector, KindCache> caches = Map.of();
     private volatile Map<KindRef, List<KindCache>> byKind = Map.of();
     private volatile Map<String, List<Informer>> byNamespace = Map.of();
+    private final List<Informer> further = new CopyOnWriteArrayList<>();
+    private volatile boolean stopped;
 
     private static final class Followers {
         private Projection projection;
@@ -216,7 +222,35 @@ public final class Caches {
         return byNamespace.getOrDefault(namespace, List.of());
     }
 
+    /**
+     * An informer of the metadata of a kind in a namespace, for which nothing waits. The caller {@linkplain #start(Informer) starts}
+     * it.
+     */
+    Informer metadata(KindRef kind, String scope, ChangeHandler handler) {
+        var informer = new Informer(client, scheduler, ListQuery.all(kind).in(scope), List.of(handler));
+        informer.store().configure(Retention.METADATA, List.of());
+        informer.dispensable();
+        return informer;
+    }
+
+    /** The namespace in which an object is watched: empty for all. */
+    String scope(ResourceKey key) {
+        return namespaces.isEmpty() ? "" : key.namespace();
+    }
+
+    /** Starts a further informer, which stops with the others. */
+    void start(Informer informer) {
+        further.removeIf(each -> each.health().forbidden());
+        further.add(informer);
+        informer.start();
+        if (stopped) {
+            informer.stop();
+        }
+    }
+
     public void stop() {
+        stopped = true;
+        further.forEach(Informer::stop);
         informers().forEach(Informer::stop);
     }
 

@@ -22,7 +22,7 @@ public interface Interest {
         return Optional.empty();
     }
 
-    /** How many objects the reader wants, if it knows them by their names; empty if it has to see their content. */
+    /** How many objects the reader wants, if it knows them by their names; empty if it needs a watch of whole objects. */
     default OptionalInt named() {
         return OptionalInt.empty();
     }

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.HashSet;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +32,17 @@ final class KeyIndex {
         var affected = new TreeSet<>(now);
         affected.addAll(before);
         return affected;
+    }
+
+    /** Adds a target to a source, and tells whether it is new. */
+    synchronized boolean add(ResourceKey source, ResourceKey target) {
+        if (targets(source).contains(target)) {
+            return false;
+        }
+        var more = new HashSet<>(targets(source));
+        more.add(target);
+        put(source, more);
+        return true;
     }
 
     private void remove(ResourceKey target, ResourceKey source) {

@@ -99,7 +99,9 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
 
     @Override
     public OptionalInt named() {
-        return OptionalInt.of(index.targets());
+        // a projection hides changes, such as those of a status, for each of which a watch of metadata would cost a request
+        boolean hides = !ObjectReader.whole(selection) && !Outlines.isData(selection.type());
+        return hides ? OptionalInt.empty() : OptionalInt.of(index.targets());
     }
 
     @Override
@@ -163,7 +165,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     }
 
     @Override
-    public void resourceChanged(Change change) {
+    public void resourceChanged(Change change, boolean observes) {
         Set<ResourceKey> now;
         try {
             now = resources.decoded(change.after()).<Set<ResourceKey>>map(this::keys).orElse(Set.of());

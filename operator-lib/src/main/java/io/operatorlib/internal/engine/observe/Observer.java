@@ -1,5 +1,13 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.function.BiConsumer;
+import io.operatorlib.internal.cache.Change;
+import java.util.function.Consumer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
@@ -35,6 +43,7 @@ public final class Observer<S, T> {
     private final KubeClient client;
     private final Scheduler scheduler;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
+    private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
 
     /** @param client reads the objects that resources name */
     public Observer(
@@ -94,9 +103,33 @@ public final class Observer<S, T> {
     @SuppressWarnings("unchecked") // a controller's sources are for its own resources
     public Polled poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
         ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(observation);
-        return source instanceof ReferencedObjects<?, ?, ?, ?> objects
-                ? ((ReferencedObjects<S, T, ?, ?>) objects).read(seen, client, reader.codec())
-                : Polled.answer(source.poll(seen));
+        if (!(source instanceof ReferencedObjects<?, ?, ?, ?> referenced)) {
+            return Polled.answer(source.poll(seen));
+        }
+        ReadObjects objects = Objects.requireNonNull(reads.get(observation.type()), "followReads was called");
+        Polled polled = ((ReferencedObjects<S, T, ?, ?>) referenced).read(seen, objects, reader.codec());
+        if (selected(seen.resource().key()).isEmpty()) {
+            objects.asked(seen.resource().key(), Set.of());
+        }
+        return polled;
+    }
+
+    /** Reports each resource and type of state whose poll has read an object that has changed since. Called once, before any poll. */
+    public void followReads(BiConsumer<ResourceKey, Class<?>> changed) {
+        for (Controller.Observation<S, T, ?> each : controller.observations()) {
+            if (DeprecatedTypes.sourceOf(each) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
+                Consumer<ResourceKey> poll = key -> changed.accept(key, each.type());
+                reads.put(each.type(), new ReadObjects(objects.kind(), client, caches, scheduler, poll));
+            }
+        }
+    }
+
+    /** Updates the indexes for a changed resource: see {@link RelatedObjects#resourceChanged}. */
+    public void resourceChanged(Change change, boolean observes) {
+        watched.forEach(objects -> objects.resourceChanged(change, observes));
+        if (change.after() == null) {
+            reads.values().forEach(objects -> objects.asked(change.key(), Set.of()));
+        }
     }
 
     /** The metadata of a resource; empty if it does not exist. */

@@ -38,8 +38,11 @@ final class Outlines {
     }
 
     static boolean existFor(Selection<?, ?> selection) {
-        return ObjectReader.whole(selection)
-                && Set.of(V1Secret.class, V1ConfigMap.class).contains(selection.type());
+        return ObjectReader.whole(selection) && isData(selection.type());
+    }
+
+    static boolean isData(Class<?> type) {
+        return type == V1Secret.class || type == V1ConfigMap.class;
     }
 
     /** Tells whether omitted data was used since the last call. */

@@ -334,17 +334,17 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         }
     }
 
-    void resourceChanged(Change change) {
+    void resourceChanged(Change change, boolean observes) {
         StoredObject after = change.after();
         Optional<Resource<S, T>> resource = cached.decoded(after);
         if (after != null && resource.isPresent()) {
-            put(after, resource.get());
+            put(after, resource.get(), observes);
         } else {
             remove(change.key());
         }
     }
 
-    private synchronized void put(StoredObject stored, Resource<S, T> resource) {
+    private synchronized void put(StoredObject stored, Resource<S, T> resource, boolean observes) {
         Entry entry = resources.get(stored.key());
         if (entry == null) {
             entry = new Entry(stored, resource);
@@ -354,6 +354,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         }
         entry.stored = stored;
         entry.resource = resource;
+        entry.observed |= !observes;
         entry.tested = false;
     }
 

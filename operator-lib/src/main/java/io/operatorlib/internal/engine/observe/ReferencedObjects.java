@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.function.Supplier;
+
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalState.Cause;
@@ -19,12 +23,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The objects of one kind that resources name. They are read one by one, because watching all objects of the kind may need much
- * memory, and the permission to list them.
+ * The objects of one kind that resources name. They are read one by one, which needs no permission to list them: see
+ * {@link ReadObjects}.
  */
 public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
         Selection<O, O> selection, ReferenceSource<S, T, O, E> source) implements ExternalStateSource<S, T, E> {
-    /** Until a changed object is noticed: short for a person who waits, and one small request for each object. */
+    /** Until a changed object is noticed without a watch: short for a person who waits, and one small request for each object. */
     public static final Duration INTERVAL = Duration.ofSeconds(15);
 
     public KindRef kind() {
@@ -32,25 +36,30 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
     }
 
     /** Reads the objects that a resource names. */
-    Polled read(Observed<S, T> seen, KubeClient client, Codec codec) throws InterruptedException {
+    Polled read(Observed<S, T> seen, ReadObjects objects, Codec codec) throws InterruptedException {
         var failure = new AtomicReference<>(Cause.Type.SOURCE_FAILED); // what an exception means after the last request
+        ResourceKey resource = seen.resource().key();
+        Set<ResourceKey> asked = ConcurrentHashMap.newKeySet();
         try {
             return Polled.answer(source.read(seen, name -> {
-                Optional<JsonObject> found =
-                        find(client, new ResourceKey(seen.meta().namespace(), name), failure);
+                ResourceKey key = objects.key(resource, name);
+                asked.add(key);
+                Optional<JsonObject> found = find(() -> objects.find(resource, key), failure);
                 return found.map(json -> ObjectCodec.decode(codec, selection, json));
             }));
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
             return Polled.failed(Objects.requireNonNull(failure.get()), e);
+        } finally {
+            objects.asked(resource, asked);
         }
     }
 
-    private Optional<JsonObject> find(KubeClient client, ResourceKey key, AtomicReference<Cause.Type> failure) {
+    private static Optional<JsonObject> find(Supplier<Optional<JsonObject>> request, AtomicReference<Cause.Type> failure) {
         failure.set(Cause.Type.REQUEST_FAILED);
         try {
-            Optional<JsonObject> found = client.find(kind(), key);
+            Optional<JsonObject> found = request.get();
             failure.set(found.isEmpty() ? Cause.Type.NOT_FOUND : Cause.Type.SOURCE_FAILED);
             return found;
         } catch (ApiException e) {

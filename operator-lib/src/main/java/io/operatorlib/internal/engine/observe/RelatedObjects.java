@@ -26,8 +26,12 @@ public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> perm
     /** Handles a change of an object, and returns the resources that it concerned before or concerns now. */
     Set<ResourceKey> changed(Change change);
 
-    /** Handles a change of a resource, before the resource is queued. */
-    void resourceChanged(Change change);
+    /**
+     * Handles a change of a resource, before the resource is queued.
+     *
+     * @param observes false if the reconciler reads the caches by itself, so that {@link #of} is never called
+     */
+    void resourceChanged(Change change, boolean observes);
 
     /** The number of objects that are known to be undecodable. */
     int unreadable();

@@ -215,9 +215,9 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
     }
 
     @Override
-    public void resourceChanged(Change change) {
+    public void resourceChanged(Change change, boolean observes) {
         if (answers != null) {
-            answers.resourceChanged(change);
+            answers.resourceChanged(change, observes);
         }
     }
 

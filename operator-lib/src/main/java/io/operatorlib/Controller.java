@@ -1,10 +1,9 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.observe.NamedObjects;
-
-import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.monitor.ResourceGauges;
+import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;

@@ -25,6 +25,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
@@ -36,6 +37,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Serves the files of a ConfigMap, and registers a host name for them in DNS. */
 public final class SiteOperator {
@@ -178,7 +180,7 @@ public final class SiteOperator {
                 .owns(V1Deployment.class)
                 .owns(V1Service.class)
                 // region watches
-                .watches(V1ConfigMap.class, SiteOperator::serves)
+                .references(V1ConfigMap.class, SiteOperator::files)
                 // endregion
                 // region observe
                 .polls(
@@ -194,9 +196,8 @@ public final class SiteOperator {
     }
 
     // region serves
-    private static boolean serves(Resource<SiteSpec, SiteStatus> site, V1ConfigMap map) {
-        return site.meta().namespace().equals(map.getMetadata().getNamespace())
-                && site.spec().files().equals(map.getMetadata().getName());
+    private static Set<ResourceKey> files(Resource<SiteSpec, SiteStatus> site) {
+        return Set.of(new ResourceKey(site.meta().namespace(), site.spec().files()));
     }
     // endregion
     // endregion

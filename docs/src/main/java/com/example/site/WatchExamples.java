@@ -29,6 +29,17 @@ final class WatchExamples {
     }
     // endregion
 
+    // region predicate
+    /** A Site shows all ConfigMaps beside it whose names begin with its own. */
+    static Controller<SiteSpec, SiteStatus> byPrefix(Controller<SiteSpec, SiteStatus> controller) {
+        return controller.watches(V1ConfigMap.class, (site, map) -> {
+            V1ObjectMeta meta = map.getMetadata();
+            return site.meta().namespace().equals(meta.getNamespace())
+                    && meta.getName().startsWith(site.meta().name() + "-");
+        });
+    }
+    // endregion
+
     // region transform
     /** What the reconciler needs of a ConfigMap. */
     record SiteFiles(String namespace, String name, String hash) {
@@ -43,10 +54,10 @@ final class WatchExamples {
         var files = Selection.of(V1ConfigMap.class)
                 .withLabel("example.com/serve", "true")
                 .transform(SiteFiles.class, SiteFiles::of);
-        return controller.watches(
+        return controller.references(
                 files,
-                (site, map) -> site.meta().namespace().equals(map.namespace())
-                        && site.spec().files().equals(map.name()));
+                site -> Set.of(
+                        new ResourceKey(site.meta().namespace(), site.spec().files())));
     }
     // endregion
 

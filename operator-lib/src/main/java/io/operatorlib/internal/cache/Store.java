@@ -1,11 +1,11 @@
 package io.operatorlib.internal.cache;
 
-import io.operatorlib.internal.kube.ListQuery;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ListQuery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

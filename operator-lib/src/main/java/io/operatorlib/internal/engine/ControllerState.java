@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
@@ -9,6 +8,7 @@ import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.write.PendingWrites;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
+import io.operatorlib.internal.kube.KindRef;
 import java.util.function.Consumer;
 
 /** What one controller remembers about its resources between two reconciles. */
@@ -32,7 +32,12 @@ final class ControllerState<S, T> {
             Consumer<ResourceKey> externalStateChanged,
             Consumer<ResourceKey> sameAfterAction) {
         this.observer = new Observer<>(
-                controller, context.codec, context.caches, context.visible(KindRef.of(controller.kind())), context.client, context.scheduler);
+                controller,
+                context.codec,
+                context.caches,
+                context.visible(KindRef.of(controller.kind())),
+                context.client,
+                context.scheduler);
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

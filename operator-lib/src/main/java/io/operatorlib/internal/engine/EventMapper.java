@@ -1,8 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.observe.Interest;
-import io.operatorlib.internal.engine.observe.RelatedObjects;
-
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -10,6 +7,8 @@ import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.observe.Interest;
+import io.operatorlib.internal.engine.observe.RelatedObjects;
 import io.operatorlib.internal.engine.observe.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;

@@ -104,7 +104,8 @@ final class KeyReconciler<S, T> {
         if (!state.pendingWrites.seen(key)) {
             return ReconcileResult.of(new End.AwaitingWrites());
         }
-        Optional<End> left = context.releases.flatMap(shard -> shard.releaseIfLeft(state.observer.primary(), name, attempt));
+        Optional<End> left =
+                context.releases.flatMap(shard -> shard.releaseIfLeft(state.observer.primary(), name, attempt));
         if (left.isPresent()) {
             forget(key);
             return ReconcileResult.of(left.get());

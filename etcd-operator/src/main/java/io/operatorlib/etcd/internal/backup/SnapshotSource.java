@@ -1,17 +1,16 @@
 package io.operatorlib.etcd.internal.backup;
 
-import io.operatorlib.ResourceKey;
-import java.util.Set;
-
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**

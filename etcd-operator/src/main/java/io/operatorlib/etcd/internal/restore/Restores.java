@@ -40,7 +40,9 @@ public final class Restores {
 
     private static Set<ResourceKey> cluster(Resource<RestoreSpec, RestoreStatus> restore) {
         String cluster = restore.spec().cluster();
-        return cluster == null ? Set.of() : Set.of(new ResourceKey(restore.meta().namespace(), cluster));
+        return cluster == null
+                ? Set.of()
+                : Set.of(new ResourceKey(restore.meta().namespace(), cluster));
     }
 
     private static boolean concerns(Resource<RestoreSpec, RestoreStatus> restore, String namespace, String cluster) {

@@ -1,12 +1,12 @@
 package io.operatorlib.testing.apiserver;
 
-import java.util.Map;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac.Attributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.internal.cache.Retention;
-
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-
 import com.google.gson.JsonObject;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -17,19 +9,25 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.ChangeHandler;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.Projection;
+import io.operatorlib.internal.cache.Retention;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The caches of all objects that an operator watches. Controllers that watch the same objects share one cache. Handlers
@@ -287,7 +285,8 @@ public final class Caches {
         }
 
         /** Null if the content of all objects is kept. */
-        @Nullable Contents contents(ResourceKey key) {
+        @Nullable
+        Contents contents(ResourceKey key) {
             List<Informer> covering = covering(key.namespace());
             return covering.isEmpty() ? null : contents.get(covering.get(0));
         }

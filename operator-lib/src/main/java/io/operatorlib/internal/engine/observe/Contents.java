@@ -1,21 +1,21 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.concurrent.atomic.AtomicLong;
+import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.ChangeHandler;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import io.operatorlib.internal.cache.Informer;
-import io.operatorlib.internal.json.Json;
-import com.google.gson.JsonObject;
-import io.operatorlib.internal.kube.KubeClient;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.ResourceVersions;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KubeClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of the objects that an informer stores without it. It is requested when a reader needs it, once for each version.

@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.Optional;
 import java.util.OptionalInt;

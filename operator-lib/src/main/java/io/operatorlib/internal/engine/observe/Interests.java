@@ -1,16 +1,16 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.internal.json.CodecException;
-import java.time.Duration;
-import io.operatorlib.internal.cache.Informer;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.spi.KubeApi;
-import io.operatorlib.internal.kube.KubeClient;
-import java.util.List;
-import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.Retention;
+import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.spi.KubeApi;
+import java.time.Duration;
+import java.util.List;
 
 /** What the readers of one cache need together, and so whether its informers watch whole objects or only metadata. */
 final class Interests implements Retention {

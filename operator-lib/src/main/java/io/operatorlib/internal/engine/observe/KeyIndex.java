@@ -1,12 +1,11 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.HashSet;
-
+import io.operatorlib.ResourceKey;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.operatorlib.ResourceKey;
 import java.util.Set;
 import java.util.TreeSet;
 

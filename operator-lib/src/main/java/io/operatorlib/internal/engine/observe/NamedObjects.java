@@ -1,31 +1,30 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.ArrayList;
-import java.util.function.BiPredicate;
-import io.operatorlib.internal.cache.Change;
-import java.util.concurrent.ConcurrentHashMap;
-import io.operatorlib.Controller;
-import java.util.function.Function;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.kube.KindRef;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import java.util.Set;
+import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
-
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The objects that resources name, as {@link Controller#references} declares them. A resource finds its objects by their keys, and
@@ -99,7 +98,8 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
 
     @Override
     public OptionalInt named() {
-        // a projection hides changes, such as those of a status, for each of which a watch of metadata would cost a request
+        // a projection hides changes, such as those of a status, for each of which a watch of metadata would cost a
+        // request
         boolean hides = !ObjectReader.whole(selection) && !Outlines.isData(selection.type());
         return hides ? OptionalInt.empty() : OptionalInt.of(index.targets());
     }
@@ -115,7 +115,12 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
                         "the operator does not watch the namespace " + key.namespace()
                                 + ": name an object in a namespace that it watches");
             }
-            cache.get(key).flatMap(cache::withContent).ifPresent(object -> found.add(read(object)));
+            Optional<StoredObject> cached = cache.get(key);
+            Optional<StoredObject> whole = cached.flatMap(cache::withContent);
+            if (!whole.equals(cached) && !index.isTarget(key)) {
+                cache.release(key); // the resource has changed during the request
+            }
+            whole.ifPresent(object -> found.add(read(object)));
         }
         return found;
     }
@@ -168,7 +173,10 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     public void resourceChanged(Change change, boolean observes) {
         Set<ResourceKey> now;
         try {
-            now = resources.decoded(change.after()).<Set<ResourceKey>>map(this::keys).orElse(Set.of());
+            now = resources
+                    .decoded(change.after())
+                    .<Set<ResourceKey>>map(this::keys)
+                    .orElse(Set.of());
         } catch (UndecodableException e) {
             now = Set.of(); // its observation fails in the same way, and reports that
         }

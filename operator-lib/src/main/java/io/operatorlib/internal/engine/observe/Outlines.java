@@ -1,20 +1,19 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.json.Codec;
-import java.util.Collections;
-import java.util.HashMap;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.operatorlib.Selection;
-import java.util.Set;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
-
+import io.operatorlib.Selection;
+import io.operatorlib.internal.json.Codec;
 import java.util.AbstractMap;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes outlines of Secrets and ConfigMaps: the objects without their data, which is most of their size. Each map of data is

@@ -1,28 +1,27 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.ArrayList;
-import java.util.function.BiPredicate;
-import io.operatorlib.internal.cache.Change;
-import io.operatorlib.internal.json.CodecException;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.kube.KindRef;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import java.util.Set;
+import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
-import java.util.TreeSet;
-
+import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answers of a controller's predicate: for each resource the objects that may concern it.
@@ -184,11 +183,19 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
     private void assign(Entry entry, List<Item> candidates) {
         candidates.forEach(item -> item.resources++);
         for (Item item : entry.candidates) {
-            if (--item.resources == 0 && item.outline != null && !item.dataNeeded) {
-                caches.of(selector).release(item.key);
-            }
+            item.resources--;
+            releaseIfUnused(item.key);
         }
         entry.candidates = candidates;
+    }
+
+    /** Drops the content of an object that is a candidate of no resource, unless the predicate reads it. */
+    synchronized void releaseIfUnused(ResourceKey object) {
+        Item item = objects.get(object);
+        if (item != null && item.resources == 0 && item.outline != null && !item.dataNeeded) {
+            item.whole = null;
+            caches.of(selector).release(object);
+        }
     }
 
     private boolean mayConcern(Resource<S, T> resource, Item item) {

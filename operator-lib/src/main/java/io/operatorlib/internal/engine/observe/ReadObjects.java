@@ -1,24 +1,24 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.operatorlib.internal.cache.Change;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import io.operatorlib.Controller;
-import java.time.Duration;
-import io.operatorlib.internal.cache.Informer;
 import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.cache.Change;
+import io.operatorlib.internal.cache.Informer;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.operatorlib.ResourceKey;
-import io.operatorlib.spi.Scheduler;
-import java.util.Set;
-import io.operatorlib.internal.cache.StoredObject;
 
 /**
  * The objects that the polls of one {@link Controller#reads} request.

@@ -1,9 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.util.function.Supplier;
-
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalState.Cause;
@@ -15,12 +11,14 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectCodec;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * The objects of one kind that resources name. They are read one by one, which needs no permission to list them: see
@@ -56,7 +54,8 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
         }
     }
 
-    private static Optional<JsonObject> find(Supplier<Optional<JsonObject>> request, AtomicReference<Cause.Type> failure) {
+    private static Optional<JsonObject> find(
+            Supplier<Optional<JsonObject>> request, AtomicReference<Cause.Type> failure) {
         failure.set(Cause.Type.REQUEST_FAILED);
         try {
             Optional<JsonObject> found = request.get();

@@ -1,13 +1,13 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.cache.Change;
 import io.kubernetes.client.common.KubernetesObject;
-import java.util.List;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import java.util.Set;
+import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import java.util.List;
+import java.util.Set;
 
 /** The objects of one type that a controller watches, and which resources they concern. */
 public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> permits NamedObjects, WatchedObjects {

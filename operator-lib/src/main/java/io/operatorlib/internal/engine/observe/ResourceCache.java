@@ -1,12 +1,12 @@
 package io.operatorlib.internal.engine.observe;
 
 import io.operatorlib.Kind;
-import io.operatorlib.internal.kube.KindRef;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.operatorlib.Resource;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The resources of a controller, for the indexes of the objects that it watches. */
 record ResourceCache<S, T>(Kind<S, T> type, Caches caches, ObjectReader reader) {

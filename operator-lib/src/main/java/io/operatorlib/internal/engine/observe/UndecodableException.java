@@ -1,8 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
-import org.jspecify.annotations.Nullable;
-
 import io.operatorlib.internal.json.CodecException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if there is no observation, because an object does not fit its type or a function of the controller fails on it. The

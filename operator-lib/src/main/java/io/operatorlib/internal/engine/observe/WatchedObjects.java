@@ -1,34 +1,28 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.json.CodecException;
-import java.time.Duration;
-import java.util.HashMap;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.spi.KubeApi;
-import io.operatorlib.internal.kube.ObjectCodec;
-
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
-import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
-import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ObjectCodec;
+import io.operatorlib.spi.KubeApi;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -114,7 +108,12 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         listIfManyLackContent(cache, keys);
         var found = new ArrayList<V>();
         for (ResourceKey key : keys) {
-            Optional<V> value = cache.get(key).flatMap(cache::withContent).map(this::read);
+            Optional<StoredObject> cached = cache.get(key);
+            Optional<StoredObject> whole = cached.flatMap(cache::withContent);
+            if (answers != null && !whole.equals(cached)) {
+                answers.releaseIfUnused(key); // the resource may have changed during the request
+            }
+            Optional<V> value = whole.map(this::read);
             if (value.isPresent() && (answers == null || test(resource, value.get(), key))) {
                 found.add(value.get());
             } else if (value.isPresent() && answers != null) {

@@ -356,7 +356,7 @@ public final class StepRunner<S, T> {
         }
         return caches.find(target.kind())
                 .filter(cache -> cache.covers(target.key()))
-                .map(cache -> 
+                .map(cache ->
                         cache.get(target.key()).flatMap(cache::withContent).map(StoredObject::json))
                 .orElseGet(() -> writer.client().find(target.kind(), target.key()));
     }

@@ -1,32 +1,31 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Collections;
-import io.operatorlib.Controller;
-import java.time.Duration;
-import java.util.HexFormat;
-import java.util.IdentityHashMap;
-import io.operatorlib.internal.json.Json;
-import java.util.List;
-import java.util.Map;
-import io.operatorlib.Plan;
-import java.util.Random;
-import io.operatorlib.ResourceKey;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.operatorlib.Controller;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.enginetests.engine.World;
-import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.internal.json.Json;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
 
 /** Decodes, requests and retained bytes follow the operator's own resources, and not other people's objects. */
 class CostOfWatchesTest {
@@ -196,7 +195,9 @@ class CostOfWatchesTest {
         assertThat(site.gets("configmaps")).as("the foreign object, once").isEqualTo(1);
 
         world.deleteMap("taken-page");
-        world.sim.eventually(Duration.ofMinutes(20), "the name is free", () -> site.shown("taken")
-                .equals(List.of(1L)));
+        world.sim.eventually(
+                Duration.ofMinutes(20),
+                "the name is free",
+                () -> site.shown("taken").equals(List.of(1L)));
     }
 }

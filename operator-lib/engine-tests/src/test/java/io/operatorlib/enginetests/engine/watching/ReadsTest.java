@@ -1,8 +1,5 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import io.operatorlib.testing.ApiFault;
-
-import io.operatorlib.testing.apiserver.RoleUse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -14,6 +11,8 @@ import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.apiserver.RoleUse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,36 +1,36 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import io.operatorlib.spi.ApiRequest;
-import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.spi.ApiWatch;
-import java.util.function.BooleanSupplier;
-import io.operatorlib.internal.kube.BuiltInKinds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.kube.DeleteOptions;
-import java.time.Duration;
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.contract.KubeApiServerProcess;
-import io.operatorlib.internal.kube.KubeClient;
-import java.util.List;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.spi.Scheduler;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import io.kubernetes.client.openapi.models.V1Secret;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import testsupport.Programs;
 
 /** A real API server sends only metadata where the operator asks for that, and Secrets are followed all the same. */

@@ -1,34 +1,34 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import org.junit.jupiter.api.AfterEach;
-import io.operatorlib.testing.ApiFault;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.kubernetes.client.openapi.models.V1Namespace;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import java.time.Duration;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Objects;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import io.kubernetes.client.openapi.models.V1Secret;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.testing.ApiFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import io.kubernetes.client.openapi.models.V1Namespace;
+import org.slf4j.LoggerFactory;
 
 /** A reconciler sees the objects that its resource names, whether or not the cache had kept their content. */
 class ReferencesTest {
@@ -136,7 +136,11 @@ class ReferencesTest {
         site.secret("a", "1");
         site.start(way.controller());
         var forbidden = new ApiFault.Refuse(
-                request -> request.path().contains("/secrets/"), 403, "Forbidden", "may not get secrets", Duration.ZERO);
+                request -> request.path().contains("/secrets/"),
+                403,
+                "Forbidden",
+                "may not get secrets",
+                Duration.ZERO);
         world.sim.begin(forbidden);
         world.greet("g0", "a");
         world.greet("g1", "missing");
@@ -179,7 +183,8 @@ class ReferencesTest {
         site.start(Operator.named("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
 
         assertShown(-1, 1);
-        assertThat(site.reconciled("g0")).contains("WatchFailed", "Secret vault/a", "does not watch the namespace vault");
+        assertThat(site.reconciled("g0"))
+                .contains("WatchFailed", "Secret vault/a", "does not watch the namespace vault");
     }
 
     @Test
@@ -230,9 +235,10 @@ class ReferencesTest {
                         Selection.of(V1Secret.class).withLabel("for", "us").transform(Length.class, Length::of),
                         greeting -> Set.of(SecretsWorld.named(greeting)))
                 .references(V1Namespace.class, greeting -> Set.of(new ResourceKey("", "default")))
-                .reconcile(seen -> Plan.of(new GreetingStatus(
-                        seen.watched(Length.class).stream().mapToInt(Length::value).sum()
-                                + 100 * seen.watched(V1Namespace.class).size()))));
+                .reconcile(seen -> Plan.of(new GreetingStatus(seen.watched(Length.class).stream()
+                                .mapToInt(Length::value)
+                                .sum()
+                        + 100 * seen.watched(V1Namespace.class).size()))));
         world.greet("g0", "a");
         world.greet("g1", "b");
         world.greet("g2", "unlabelled");

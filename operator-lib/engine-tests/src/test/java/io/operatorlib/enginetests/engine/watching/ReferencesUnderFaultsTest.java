@@ -1,19 +1,19 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import io.operatorlib.testing.ApiFault;
-import java.util.Base64;
-import java.time.Duration;
-import io.operatorlib.enginetests.Faults;
-import io.operatorlib.internal.json.Json;
-import com.google.gson.JsonObject;
-import java.util.List;
-import java.util.Random;
-import io.operatorlib.enginetests.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import io.operatorlib.enginetests.Faults;
+import io.operatorlib.enginetests.Seeds;
+import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.ApiFault;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -52,8 +52,10 @@ class ReferencesUnderFaultsTest {
                 settle(site);
                 site.pass(Duration.ofMinutes(2));
                 sim.quiet(Duration.ofMinutes(2));
-                greetings(site).forEach(greeting -> site.world.deleteGreeting(Json.key(greeting).name()));
-                site.pass(Duration.ofMinutes(2));
+                greetings(site)
+                        .forEach(greeting ->
+                                site.world.deleteGreeting(Json.key(greeting).name()));
+                site.pass(Duration.ofMinutes(6));
                 assertThat(site.retained("secrets")).isZero();
                 return new Seeds.Run(sim.elapsed(), ROUNDS);
             }

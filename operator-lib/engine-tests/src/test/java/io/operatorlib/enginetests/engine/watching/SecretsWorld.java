@@ -1,37 +1,36 @@
 package io.operatorlib.enginetests.engine.watching;
 
-import io.operatorlib.testing.ApiFault;
-import io.operatorlib.spi.ApiRequest;
-import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.spi.ApiWatch;
-import java.util.ArrayList;
-import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.Controller;
-import java.time.Duration;
 import com.google.gson.Gson;
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
-import io.operatorlib.spi.KubeApi;
-import java.util.List;
-import java.util.Objects;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
-import java.util.Optional;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
-import java.util.Set;
-import io.operatorlib.testing.SimPorts;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.kubernetes.client.openapi.models.V1Secret;
-
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.SimPorts;
+import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.RoleUse;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /** Greetings that name a Secret in their text and show the length of its password, with the operator's requests and caches. */

@@ -131,6 +131,8 @@ class UnknownCausesTest {
         for (int code : new int[] {403, 500}) {
             var refusal = new ApiFault.Refuse(request -> request.path().contains("secrets"), code, "No", Duration.ZERO);
             world.sim.begin(refusal);
+            // only a new version needs a request
+            world.patch("/api/v1/namespaces/default/secrets/login", "{'stringData':{'code':'" + code + "'}}");
             assertThat(later().map(Cause::type))
                     .contains(code == 403 ? Cause.Type.FORBIDDEN : Cause.Type.REQUEST_FAILED);
             world.sim.end(refusal);

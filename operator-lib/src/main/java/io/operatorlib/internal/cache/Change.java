@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record Change(
         @Nullable StoredObject before, @Nullable StoredObject after) {
 
+    /** Tells whether only the status of the object has changed. */
+    public boolean isOfStatus() {
+        return before != null && after != null && after.sameButForStatus(before);
+    }
+
     public ResourceKey key() {
         return Objects.requireNonNull(after == null ? before : after).key();
     }

@@ -79,7 +79,9 @@ final class EventMapper<S, T> {
     void follow(Caches caches, String applier) {
         KindRef primary = KindRef.of(controller.kind());
         caches.follow(primary, change -> {
-            state.observer.resourceChanged(change, !isImperative());
+            if (state.observer.resourceChanged(change, !isImperative())) {
+                state.repeatedWrites.changed(change.key()); // also after our own write, the next plan has other inputs
+            }
             wakeWaiting(primary, change);
             primaryChanged(primary, change);
         });

@@ -170,7 +170,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     }
 
     @Override
-    public void resourceChanged(Change change, boolean observes) {
+    public boolean resourceChanged(Change change, boolean observes) {
         Set<ResourceKey> now;
         try {
             now = resources
@@ -180,12 +180,14 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
         } catch (UndecodableException e) {
             now = Set.of(); // its observation fails in the same way, and reports that
         }
+        boolean others = change.isOfStatus() && !now.equals(index.targets(change.key()));
         for (ResourceKey key : index.put(change.key(), now)) {
             if (!index.isTarget(key)) {
                 unreadable.remove(key);
                 caches.of(selector).release(key);
             }
         }
+        return others;
     }
 
     @Override

@@ -124,11 +124,15 @@ public final class Observer<S, T> {
     }
 
     /** Updates the indexes for a changed resource: see {@link RelatedObjects#resourceChanged}. */
-    public void resourceChanged(Change change, boolean observes) {
-        watched.forEach(objects -> objects.resourceChanged(change, observes));
+    public boolean resourceChanged(Change change, boolean observes) {
+        boolean others = false;
+        for (RelatedObjects<S, T, ?, ?> objects : watched) {
+            others |= objects.resourceChanged(change, observes);
+        }
         if (change.after() == null) {
             reads.values().forEach(objects -> objects.asked(change.key(), Set.of()));
         }
+        return others;
     }
 
     /** The metadata of a resource; empty if it does not exist. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answers of a controller's predicate: for each resource the objects that may concern it.
  *
- * <p><b>Flow.</b> The first observation of a version of a resource tests it against all objects. A new version of an object is
+ * <p><b>Flow.</b> Each version of a resource is tested against all objects, at the latest by its first observation. A new version of an object is
  * tested against all resources that have been observed; the others are still in the queue. Both sides stay decoded for that, Secrets
  * and ConfigMaps as {@link Outlines}.
  *
@@ -341,17 +341,18 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         }
     }
 
-    void resourceChanged(Change change, boolean observes) {
+    /** See {@link RelatedObjects#resourceChanged}. */
+    boolean resourceChanged(Change change, boolean observes) {
         StoredObject after = change.after();
         Optional<Resource<S, T>> resource = cached.decoded(after);
         if (after != null && resource.isPresent()) {
-            put(after, resource.get(), observes);
-        } else {
-            remove(change.key());
+            return put(after, resource.get(), observes, change.isOfStatus());
         }
+        remove(change.key());
+        return false;
     }
 
-    private synchronized void put(StoredObject stored, Resource<S, T> resource, boolean observes) {
+    private synchronized boolean put(StoredObject stored, Resource<S, T> resource, boolean observes, boolean ofStatus) {
         Entry entry = resources.get(stored.key());
         if (entry == null) {
             entry = new Entry(stored, resource);
@@ -362,7 +363,12 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         entry.stored = stored;
         entry.resource = resource;
         entry.observed |= !observes;
-        entry.tested = false;
+        entry.tested = observes && ofStatus && entry.observed;
+        List<Item> before = entry.candidates;
+        if (entry.tested) {
+            assign(entry, search(resource));
+        }
+        return !entry.candidates.equals(before);
     }
 
     private synchronized void remove(ResourceKey key) {

@@ -30,8 +30,9 @@ public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> perm
      * Handles a change of a resource, before the resource is queued.
      *
      * @param observes false if the reconciler reads the caches by itself, so that {@link #of} is never called
+     * @return whether a change of the status alone has changed which objects concern the resource
      */
-    void resourceChanged(Change change, boolean observes);
+    boolean resourceChanged(Change change, boolean observes);
 
     /** The number of objects that are known to be undecodable. */
     int unreadable();

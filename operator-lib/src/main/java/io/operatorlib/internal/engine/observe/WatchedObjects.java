@@ -214,10 +214,8 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
     }
 
     @Override
-    public void resourceChanged(Change change, boolean observes) {
-        if (answers != null) {
-            answers.resourceChanged(change, observes);
-        }
+    public boolean resourceChanged(Change change, boolean observes) {
+        return answers != null && answers.resourceChanged(change, observes);
     }
 
     private Set<ResourceKey> map(V object, ResourceKey key) {

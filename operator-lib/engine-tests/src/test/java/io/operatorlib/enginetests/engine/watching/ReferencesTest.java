@@ -271,6 +271,18 @@ class ReferencesTest {
     }
 
     @Test
+    void aNameInTheStatusIsFollowedAfterTheOperatorHasWrittenIt() {
+        site.secret("a", "1");
+        site.secret("b", "12");
+        world.greet("g0", "");
+        site.start(Controller.of(World.GREETING)
+                .references(V1Secret.class, greeting -> Set.of(SecretsWorld.key(greeting.status() == null ? "a" : "b")))
+                .reconcile(SecretsWorld::plan));
+
+        assertShown(2);
+    }
+
+    @Test
     void aPredicateSeesTheAnnotationsAndTheStatus() {
         String applied = "kubectl.kubernetes.io/last-applied-configuration";
         site.secret("a", "1");

@@ -42,6 +42,10 @@ record History(int minor, int size, boolean volumes, boolean secured, List<Step>
         TLS(1),
         /** Turns authentication on. */
         AUTHENTICATION(1),
+        /** A byte changes in the database of one of three members. */
+        CORRUPT(2),
+        /** The members get volumes, or larger or smaller ones, or another class. */
+        STORAGE(2),
         RECREATE_RESTORE(3),
         RECREATE_BACKUPS(1),
         RECREATE_CLUSTER(1),

@@ -52,6 +52,7 @@ final class Player {
     private final Expected expected = new Expected();
     private final Map<Expected.Life, Long> clusterIds = new HashMap<>();
     private final Set<String> backups = new TreeSet<>(SCHEDULES);
+    private final Set<String> corrupted = new TreeSet<>();
     private int minor;
     private Site.Security security;
     private int played;
@@ -110,6 +111,8 @@ final class Player {
             case UPGRADE -> upgrade();
             case TLS -> secure(new Site.Security(!security.tls(), security.user()));
             case AUTHENTICATION -> secure(new Site.Security(security.tls(), true));
+            case CORRUPT -> corrupt(choice);
+            case STORAGE -> changeStorage(choice);
             case RECREATE_RESTORE -> recreateRestore();
             case RECREATE_BACKUPS -> recreateBackups();
             case RECREATE_CLUSTER -> recreateCluster(choice);
@@ -316,6 +319,21 @@ final class Player {
         awaitAtRest();
     }
 
+    /** Any edit of the spec makes a comparison due. */
+    private void corrupt(int choice) {
+        if (history.size() >= 3) {
+            String member = site.members().get(choice % history.size());
+            corrupted.add(member);
+            DatabaseFile.of(member).changeAByte(site, security, "changed");
+            site.admin.edit("db", "{\"maintenance\":{\"corruptionCheck\":{\"intervalSeconds\":" + (900 + played) + "}}}");
+            site.awaitReplaced(member, history.size(), security);
+        }
+    }
+
+    private void changeStorage(int choice) {
+        site.changeVolumes((1 + choice % 3) + "Gi", choice % 4 == 0 ? "fast" : "slow", history.size(), security);
+    }
+
     private void recreateRestore() {
         if (restore != null) {
             site.delete("EtcdRestore", restore.name());
@@ -383,6 +401,10 @@ final class Player {
             last = served.revision();
             highest = Math.max(highest, last);
             compacted = isNew ? last : compacted;
+        }
+        for (String finding : site.events("CorruptionFound")) {
+            boolean isTrue = corrupted.stream().anyMatch(member -> finding.contains(" of " + member + " differs"));
+            require(isTrue, "no healthy member is taken for corrupt", finding);
         }
         checkStore();
     }

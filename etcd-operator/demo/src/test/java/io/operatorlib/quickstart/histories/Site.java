@@ -1,5 +1,11 @@
 package io.operatorlib.quickstart.histories;
 
+import io.operatorlib.internal.kube.ListQuery;
+import io.kubernetes.client.openapi.models.EventsV1Event;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1StorageClass;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -125,6 +131,49 @@ final class Site {
         } catch (IllegalStateException e) {
             return false;
         }
+    }
+
+    /** The names of the members of the cluster db, also of those that are leaving. */
+    List<String> members() {
+        return admin.members("db").stream().map(EtcdAdmin.Member::name).toList();
+    }
+
+    /** Waits until a member of the cluster db is gone, and the others and its successor have the same data. */
+    void awaitReplaced(String member, int size, Security security) {
+        Await.until(
+                member + " is replaced",
+                () -> !members().contains(member) && get("EtcdCluster", "db").toString().contains("NoDifferenceFound"),
+                () -> get("EtcdCluster", "db").get("status"));
+        awaitAtRest("db", size, security);
+    }
+
+    /** Gives the cluster db volumes of a size, in a class of this namespace, and waits until all members have them. */
+    void changeVolumes(String size, String storageClass, int members, Security security) {
+        String name = namespace + "-" + storageClass;
+        String provisioner = Json.text(
+                client.get(BuiltInKinds.of(V1StorageClass.class), new ResourceKey("", "standard")), "provisioner");
+        admin.apply("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: " + name + "}, provisioner: "
+                + provisioner + ", allowVolumeExpansion: true}");
+        admin.edit("db", "{\"storage\":{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":\"" + name + "\"}}}");
+        Await.until(
+                "all members have volumes of " + size + " in " + name,
+                () -> members().stream().allMatch(member -> client.find(BuiltInKinds.of(V1PersistentVolumeClaim.class), key(member))
+                        .filter(claim -> Json.text(claim, "status", "capacity", "storage").equals(size)
+                                && Json.text(claim, "spec", "storageClassName").equals(name))
+                        .isPresent()),
+                () -> get("EtcdCluster", "db").get("status"));
+        awaitAtRest("db", members, security);
+    }
+
+    /** The messages of the Events with a reason. */
+    List<String> events(String reason) {
+        var messages = new ArrayList<String>();
+        client.list(ListQuery.all(BuiltInKinds.of(EventsV1Event.class)).in(namespace), event -> {
+            if (Json.text(event, "reason").equals(reason)) {
+                messages.add(Json.text(event, "note"));
+            }
+        });
+        return messages;
     }
 
     /** Declares a restore of the cluster db, and returns the reason with which it ends. */

@@ -1,0 +1,69 @@
+package io.operatorlib.quickstart.histories;
+
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.EtcdAdmin;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** The database of a running member. etcd maps it into memory, so it serves a changed byte at once. */
+record DatabaseFile(Path path) {
+    /** So many large values after one that no later write touches its page, and copies the old byte. */
+    private static final int FILLERS = 6;
+
+    /** It is found among the open files of the process, with or without a volume. */
+    static DatabaseFile of(String member) {
+        try (var files = Files.list(Path.of("/proc/" + EtcdAdmin.process(member).pid() + "/fd"))) {
+            return new DatabaseFile(files.filter(DatabaseFile::isDatabase).findFirst().orElseThrow());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isDatabase(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).endsWith("member/snap/db");
+        } catch (IOException e) {
+            return false; // a connection that has been closed since
+        }
+    }
+
+    /** Writes a value to the cluster db, changes one of its bytes in this file only, and returns it as it was written. */
+    String changeAByte(Site site, Site.Security security, String key) {
+        String value = UUID.randomUUID().toString();
+        String last = UUID.randomUUID().toString();
+        site.ask("db", 0, security, etcd -> {
+            etcd.getKVClient().put(Site.bytes(key), Site.bytes(value)).get(1, TimeUnit.MINUTES);
+            for (int i = 1; i <= FILLERS; i++) {
+                String filler = (i == FILLERS ? last : "") + ".".repeat(8_000);
+                etcd.getKVClient().put(Site.bytes("filler"), Site.bytes(filler)).get(1, TimeUnit.MINUTES);
+            }
+            return value;
+        });
+        Await.until("the member has stored the value", () -> text().contains(last));
+        String text = text();
+        try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            // one of them is in use, and the others are on free pages
+            for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+                file.seek(at);
+                file.write('X');
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return value;
+    }
+
+    private String text() {
+        try {
+            return Files.readString(path, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

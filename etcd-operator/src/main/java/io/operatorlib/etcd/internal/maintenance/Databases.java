@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import java.util.OptionalLong;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
@@ -67,6 +68,11 @@ public record Databases(List<Etcd.Database> members) {
     /** What was last observed; none if that is not known. */
     static Databases of(Observed<?, ?> seen) {
         return seen.externalState(Databases.class).known().orElse(NONE);
+    }
+
+    /** The size of the largest file; empty if none is known. */
+    public static OptionalLong largest(Observed<?, ?> seen) {
+        return of(seen).members().stream().mapToLong(Etcd.Database::size).max();
     }
 
     Optional<Etcd.Database> of(long memberId) {

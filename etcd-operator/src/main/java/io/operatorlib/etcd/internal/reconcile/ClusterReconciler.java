@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.integrity.IntegritySteps;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
@@ -145,7 +146,7 @@ public final class ClusterReconciler {
             return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
                     .orElse(paused);
         }
-        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen), MaintenanceSteps.changes(seen));
+        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen), MaintenanceSteps.changes(seen), Databases.largest(seen));
         var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();

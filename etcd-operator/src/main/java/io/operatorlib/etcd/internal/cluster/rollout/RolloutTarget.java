@@ -154,7 +154,7 @@ public record RolloutTarget(
                 current, State.WAITING, message, declared.release().stream().toList(), downgrade, Optional.empty());
     }
 
-    private static RolloutTarget refused(MemberTemplate current, String why) {
+    static RolloutTarget refused(MemberTemplate current, String why) {
         return new RolloutTarget(current, State.REFUSED, why, List.of(), OptionalInt.empty(), Optional.empty());
     }
 

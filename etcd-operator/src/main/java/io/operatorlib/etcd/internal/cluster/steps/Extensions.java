@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import java.util.OptionalLong;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 
@@ -7,5 +8,6 @@ import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
  * What features add to the decisions of the core, which knows them only through these components.
  *
  * @param comparing whether the data of the members is being compared, so that none may be added or changed yet
+ * @param databaseBytes the size of the largest database file of a member; empty if it is not known
  */
-public record Extensions(InitialData initialData, RolloutGate.Factory gates, boolean comparing, RequestedChanges requested) {}
+public record Extensions(InitialData initialData, RolloutGate.Factory gates, boolean comparing, RequestedChanges requested, OptionalLong databaseBytes) {}

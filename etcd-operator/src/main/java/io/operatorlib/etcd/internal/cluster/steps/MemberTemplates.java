@@ -54,6 +54,13 @@ final class MemberTemplates {
                 membership.members().stream().map(Membership.Member::peerUrl).toList());
     }
 
+    /** The templates of the voting members. */
+    List<MemberTemplate> ofVoters(Membership membership) {
+        return membership.voters().stream()
+                .map(voter -> inventory.template(name(voter), record))
+                .toList();
+    }
+
     /** What the members should become now, while etcd does not answer. */
     RolloutTarget targetOfPods() {
         var names = List.copyOf(inventory.names());

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
@@ -51,6 +52,7 @@ public final class ServingCluster {
     private final InitialData initialData;
     private final List<NodeView> nodes;
     private final LostMembers lost;
+    private final StorageFit fit;
     private final CorruptionRules corruption;
     private final boolean comparing;
     private final Spreading spreading;
@@ -75,7 +77,8 @@ public final class ServingCluster {
         this.gate = extensions.gates().of(seen, inventory, record);
         this.initialData = extensions.initialData();
         var templates = new MemberTemplates(seen, inventory, record, gate, extensions.requested());
-        this.target = templates.target(membership);
+        this.fit = new StorageFit(templates.ofVoters(membership), extensions.databaseBytes());
+        this.target = fit.checked(templates.target(membership));
         this.nodes = nodes;
         this.lost = new LostMembers(inventory, record, membership);
         this.members = extensions.requested().marked(lost.marked(inventory.members(membership, target.template())));
@@ -137,8 +140,8 @@ public final class ServingCluster {
             return rolloutSteps.of(base(size, false), handOver.get());
         }
         var decision = corruption.instead(Planner.plan(rollout.members(), wanted));
-        if (comparing && beginsAChange(decision)) {
-            return NextSteps.waiting(base(size, false), Reason.CHANGING, "comparing the data of the members first");
+        if ((comparing || fit.isUnknown(target)) && beginsAChange(decision)) {
+            return NextSteps.waiting(base(size, false), Reason.CHANGING, "checking the data of the members first");
         }
         if (decision instanceof Decision.Settled) {
             if (gate.holds(target) && !isCorrupt()) {

@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.internal.maintenance.Databases;
+import io.operatorlib.etcd.Etcd;
+import java.util.List;
 import io.operatorlib.etcd.EtcdException;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,6 +37,11 @@ final class StorageEditsTest {
                     .phase("Bound")
                     .capacity(claim.getSpec().getResources().getRequests()));
         });
+        return withDatabase(cluster, 400);
+    }
+
+    private static ClusterFixture withDatabase(ClusterFixture cluster, long mebibytes) {
+        cluster.databases = new Databases(List.of(new Etcd.Database(1, mebibytes << 20, 1, 0, false)));
         return cluster;
     }
 
@@ -75,6 +83,22 @@ final class StorageEditsTest {
         var cluster = running(ONE).edited(spec(storage));
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("VolumesExpanded")).isEqualTo("True LargeEnough");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'persistent':{'size':'1Gi'}} | {'persistent':{'size':'500Mi'}}
+            {'persistent':{'size':'1Gi'}} | {'emptyDir':{'sizeLimit':'500Mi'}}
+            null                          | {'persistent':{'size':'100Mi'}}
+            """)
+    void aStorageThatIsSmallerThanTheDataIsRefused(String before, String after) {
+        var cluster = withoutOwners(running(before).edited(spec(after)));
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
+        assertThat(cluster.message("SpecAccepted")).contains("the database has 400Mi", "at least 528Mi");
+        cluster.databases = Databases.NONE;
+        assertThat(cluster.steps()).as("while the size is not known").isEmpty();
     }
 
     @Test

@@ -1,0 +1,53 @@
+package io.operatorlib.etcd.internal.cluster.rollout;
+
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Checks that the data fits into the storage to which members are moved.
+ *
+ * @param templates of the voting members
+ * @param databaseBytes the size of the largest database file, which a new member copies whole; empty if it is not known
+ */
+public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBytes) {
+    private static final long MIB = 1 << 20;
+
+    /** etcd allocates the present file of its log and the next one, 64 MB each. */
+    private static final long LOG = 128 * MIB;
+
+    /** A member that moves to a storage of limited size. */
+    private Optional<MemberTemplate> moving(RolloutTarget target) {
+        return target.isActive() && StorageSizes.capacity(target.template().storage()).isPresent()
+                ? templates.stream()
+                        .filter(has -> MemberChange.between(has, target.template()) == MemberChange.MEMBER)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Tells whether the move has to wait for the size of the database. */
+    public boolean isUnknown(RolloutTarget target) {
+        return databaseBytes.isEmpty() && moving(target).isPresent();
+    }
+
+    /** The target, or a refusal if its storage is too small. */
+    public RolloutTarget checked(RolloutTarget target) {
+        var present = moving(target);
+        if (present.isEmpty() || databaseBytes.isEmpty()) {
+            return target;
+        }
+        String capacity = StorageSizes.capacity(target.template().storage()).orElseThrow();
+        long database = (databaseBytes.getAsLong() + MIB - 1) / MIB;
+        String needed = (database + LOG / MIB) + "Mi";
+        return StorageSizes.isLess(capacity, needed)
+                ? RolloutTarget.refused(
+                        present.get(),
+                        "spec.storage has " + capacity + " for each member, but the database has " + database
+                                + "Mi, and needs at least " + needed + " with its log. Choose more, or compact and"
+                                + " defragment the database first")
+                : target;
+    }
+}

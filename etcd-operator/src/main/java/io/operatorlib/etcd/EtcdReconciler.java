@@ -1,7 +1,5 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.etcd.internal.integrity.Comparison;
-import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -19,6 +17,8 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
+import io.operatorlib.etcd.internal.integrity.Comparison;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.takeback.TakeBack;

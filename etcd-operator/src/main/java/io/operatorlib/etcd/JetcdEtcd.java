@@ -1,7 +1,5 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.etcd.internal.cluster.client.IntegrityClient;
-import io.operatorlib.etcd.internal.cluster.client.DatabaseClient;
 import static io.operatorlib.etcd.internal.cluster.client.EtcdErrors.call;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -25,9 +23,11 @@ import io.grpc.Status;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.client.Answer;
 import io.operatorlib.etcd.internal.cluster.client.AuthClient;
+import io.operatorlib.etcd.internal.cluster.client.DatabaseClient;
 import io.operatorlib.etcd.internal.cluster.client.EtcdChannels;
 import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
 import io.operatorlib.etcd.internal.cluster.client.EtcdVersions;
+import io.operatorlib.etcd.internal.cluster.client.IntegrityClient;
 import io.operatorlib.etcd.internal.cluster.client.Logins;
 import io.operatorlib.etcd.internal.cluster.client.Target;
 import io.operatorlib.etcd.internal.cluster.client.UpgradePreparation;

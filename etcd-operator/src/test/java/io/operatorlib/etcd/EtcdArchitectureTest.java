@@ -1,9 +1,5 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
-import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
-import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
-import io.operatorlib.etcd.internal.maintenance.Databases;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -24,6 +20,10 @@ import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
+import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
+import io.operatorlib.etcd.internal.maintenance.Databases;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.restore.RestoredMember;

@@ -1,9 +1,9 @@
 package io.operatorlib.etcd.model;
 
-import io.operatorlib.etcd.model.integrity.ModelCorruption;
-import io.operatorlib.etcd.model.database.ModelDatabases;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.auth.ModelAuth;
+import io.operatorlib.etcd.model.database.ModelDatabases;
+import io.operatorlib.etcd.model.integrity.ModelCorruption;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;

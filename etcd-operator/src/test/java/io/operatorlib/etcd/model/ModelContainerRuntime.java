@@ -156,7 +156,9 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
             return switch (http.path()) {
                 case "/livez?exclude=serializable_read" -> new ProbeResult(true, "ok");
                 case "/livez", "/health?serializable=true" -> new ProbeResult(!process.defragments, "read locally");
-                case "/readyz" -> new ProbeResult(model.canRead(process) && !model.corruption().hasAlarm(), "read by quorum");
+                case "/readyz" ->
+                    new ProbeResult(
+                            model.canRead(process) && !model.corruption().hasAlarm(), "read by quorum");
                 case "/health", "/health?exclude=NOSPACE" ->
                     new ProbeResult(model.isHealthy(process), "read by quorum");
                 default -> new ProbeResult(false, "404 page not found: " + http.path());

@@ -1,27 +1,27 @@
 package io.operatorlib.etcd.model;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import io.operatorlib.etcd.EtcdIntegrity;
-import java.util.Collections;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
+import io.operatorlib.etcd.EtcdIntegrity;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.client.Logins;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.testing.SimPorts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The operator's client for the model of etcd. Each membership change is a write around which the operator can crash. */
 public final class ModelEtcdClient implements Etcd {
@@ -117,7 +117,10 @@ public final class ModelEtcdClient implements Etcd {
                     return new Membership.Silent("it has not caught up with the leader");
                 }
                 return peer.learner() || model.canRead(process.get())
-                        ? new Membership.Serving(process.get().release.toString(), Stream.concat(model.corruption().errors().stream(), model.databases().errors().stream()).toList())
+                        ? new Membership.Serving(
+                                process.get().release.toString(),
+                                Stream.concat(model.corruption().errors().stream(), model.databases().errors().stream())
+                                        .toList())
                         : new Membership.Silent("no read by quorum within " + TIME_OUT);
             }
         }
@@ -217,7 +220,11 @@ public final class ModelEtcdClient implements Etcd {
     @Override
     public void defragment(Endpoint member, Duration atMost) {
         var waits = new ArrayList<>(List.of(atMost));
-        change("etcd defragment " + member.peerUrl(), member, atMost, asked -> waits.add(model.databases().defragment(asked)));
+        change(
+                "etcd defragment " + member.peerUrl(),
+                member,
+                atMost,
+                asked -> waits.add(model.databases().defragment(asked)));
         sleep(Collections.min(waits));
     }
 
@@ -287,7 +294,11 @@ public final class ModelEtcdClient implements Etcd {
 
             @Override
             public void disarm(Duration atMost) {
-                change("etcd disarm CORRUPT", member, atMost, asked -> model.corruption().disarm());
+                change(
+                        "etcd disarm CORRUPT",
+                        member,
+                        atMost,
+                        asked -> model.corruption().disarm());
             }
         };
     }

@@ -84,8 +84,9 @@ public final class ClusterState {
         String storageClass = declared.has("storageClassName") ? Json.text(declared, "storageClassName") : "model";
         return membersVolumes().stream()
                 .map(name -> cluster.get(TestCluster.CLAIMS + "/" + name).orElseThrow())
-                .allMatch(claim -> Json.text(claim, "status", "capacity", "storage").equals(Json.text(declared, "size"))
-                        && Json.text(claim, "spec", "storageClassName").equals(storageClass));
+                .allMatch(claim ->
+                        Json.text(claim, "status", "capacity", "storage").equals(Json.text(declared, "size"))
+                                && Json.text(claim, "spec", "storageClassName").equals(storageClass));
     }
 
     /** Tells whether all members run this release, and agree on its version. */

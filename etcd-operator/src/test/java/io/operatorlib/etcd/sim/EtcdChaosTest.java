@@ -74,13 +74,15 @@ class EtcdChaosTest {
     @Test
     void aChangeOfTheStorageRecoversFromFaults() {
         var chaos = seeds(8).faults(4).edits(3).over(Duration.ofMinutes(2));
-        System.out.println(chaos.play(EtcdScenarios.movedToOtherStorage(role).quietFor(QUIET)).line());
+        System.out.println(chaos.play(EtcdScenarios.movedToOtherStorage(role).quietFor(QUIET))
+                .line());
     }
 
     @Test
     void theReplacementOfCorruptMembersRecoversFromFaults() {
         var chaos = seeds(8).faults(5).edits(1).over(Duration.ofMinutes(2));
-        System.out.println(chaos.play(EtcdScenarios.corrupted(role).quietFor(QUIET)).line());
+        System.out.println(
+                chaos.play(EtcdScenarios.corrupted(role).quietFor(QUIET)).line());
     }
 
     @Test

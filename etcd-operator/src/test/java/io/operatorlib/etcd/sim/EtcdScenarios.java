@@ -1,10 +1,10 @@
 package io.operatorlib.etcd.sim;
 
-import io.operatorlib.testing.Sim;
-import java.util.random.RandomGenerator;
 import io.operatorlib.testing.InstallManifestRbac;
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Fault;
+import java.util.random.RandomGenerator;
 
 /** The chaos scenarios of the operator on the model of etcd: the edits of users, and the possible faults. */
 final class EtcdScenarios {
@@ -132,12 +132,17 @@ final class EtcdScenarios {
     private static void damage(Sim sim, TestCluster cluster, RandomGenerator choice) {
         var corruption = cluster.model().corruption();
         var members = cluster.model().running(process -> true);
-        if (!cluster.canLoseOne() || members.size() != cluster.size() || !corruption.damaged().isEmpty()) {
+        if (!cluster.canLoseOne()
+                || members.size() != cluster.size()
+                || !corruption.damaged().isEmpty()) {
             return;
         }
         members.get(choice.nextInt(members.size())).dir.damage(choice.nextInt(1, 1000));
         if (choice.nextBoolean()) {
-            corruption.raiseAlarm(choice.nextBoolean() ? 0 : members.get(choice.nextInt(members.size())).id());
+            corruption.raiseAlarm(
+                    choice.nextBoolean()
+                            ? 0
+                            : members.get(choice.nextInt(members.size())).id());
         }
     }
 
@@ -152,7 +157,9 @@ final class EtcdScenarios {
                 .destructiveEdit("2Gi", cluster -> cluster.volumes("2Gi", null))
                 .destructiveEdit("another class", cluster -> cluster.volumes("1Gi", "fixed"))
                 .destructiveEdit("no volumes", TestCluster::noVolumes)
-                .eventually(DESIRED, cluster -> cluster.isComplete() && cluster.state().hasDeclaredVolumes());
+                .eventually(
+                        DESIRED,
+                        cluster -> cluster.isComplete() && cluster.state().hasDeclaredVolumes());
         return EtcdFaults.ofProcesses(scenario).fault(EtcdFaults.aPodAndItsData());
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.sim;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -32,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated Kubernetes cluster with the etcd operator, a kubelet and the model of etcd. It checks the invariants after every
@@ -140,7 +140,8 @@ public final class TestCluster {
         sim.always(
                 "the shipped role suffices",
                 () -> assertThat(kubernetes.roleUse().forbidden())
-                        .filteredOn(request -> !(refusesExpansion && request.verb().equals("patch")
+                        .filteredOn(request -> !(refusesExpansion
+                                && request.verb().equals("patch")
                                 && request.resource().equals("persistentvolumeclaims")))
                         .isEmpty());
         kubernetes.program(

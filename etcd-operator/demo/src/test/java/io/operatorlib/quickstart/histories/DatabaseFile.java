@@ -19,7 +19,8 @@ record DatabaseFile(Path path) {
     /** It is found among the open files of the process, with or without a volume. */
     static DatabaseFile of(String member) {
         try (var files = Files.list(Path.of("/proc/" + EtcdAdmin.process(member).pid() + "/fd"))) {
-            return new DatabaseFile(files.filter(DatabaseFile::isDatabase).findFirst().orElseThrow());
+            return new DatabaseFile(
+                    files.filter(DatabaseFile::isDatabase).findFirst().orElseThrow());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

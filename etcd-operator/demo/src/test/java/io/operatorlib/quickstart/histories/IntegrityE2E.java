@@ -1,12 +1,11 @@
 package io.operatorlib.quickstart.histories;
 
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.quickstart.MemberAccess;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.LoadWriter;
+import io.operatorlib.quickstart.MemberAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,10 @@ final class IntegrityE2E {
                 damage.alarm() ? "" : ", maintenance: {corruptionCheck: {intervalSeconds: 5}}");
         String leader = Json.text(site.get("EtcdCluster", "db"), "status", "leader");
         var before = site.members();
-        String corrupt = before.stream().filter(name -> name.equals(leader) == damage.leader()).findFirst().orElseThrow();
+        String corrupt = before.stream()
+                .filter(name -> name.equals(leader) == damage.leader())
+                .findFirst()
+                .orElseThrow();
         try (var writer = writer()) {
             String value = DatabaseFile.of(corrupt).changeAByte(site, PLAIN, "changed");
             long began = System.nanoTime();
@@ -132,7 +135,8 @@ final class IntegrityE2E {
                 "EtcdCluster",
                 "db",
                 "size: " + size + ", version: " + installation.versions.get(minor)
-                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000" + options + "}" + more);
+                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000" + options + "}"
+                        + more);
         site.awaitAtRest("db", size, PLAIN);
     }
 
@@ -144,18 +148,23 @@ final class IntegrityE2E {
         long before = writer.acknowledged();
         Await.until("writes go on", () -> writer.acknowledged() > before);
         assertThat(writer.stopAndCountLost()).isZero();
-        System.out.println("0 of " + writer.acknowledged() + " writes lost, longest gap " + writer.longestGap().length());
+        System.out.println("0 of " + writer.acknowledged() + " writes lost, longest gap "
+                + writer.longestGap().length());
     }
 
     private List<String> values(String key) {
         return Stream.of(0, 1, 2)
-                .map(member -> site.ask("db", member, PLAIN, etcd -> etcd.getKVClient()
-                        .get(Site.bytes(key))
-                        .get(1, TimeUnit.MINUTES)
-                        .getKvs()
-                        .get(0)
-                        .getValue()
-                        .toString()))
+                .map(member -> site.ask(
+                        "db",
+                        member,
+                        PLAIN,
+                        etcd -> etcd.getKVClient()
+                                .get(Site.bytes(key))
+                                .get(1, TimeUnit.MINUTES)
+                                .getKvs()
+                                .get(0)
+                                .getValue()
+                                .toString()))
                 .toList();
     }
 
@@ -169,7 +178,9 @@ final class IntegrityE2E {
         site.awaitAtRest("db", 3, PLAIN);
         site.ask("db", 0, PLAIN, etcd -> {
             for (int i = 0; i < keys; i++) {
-                etcd.getKVClient().put(Site.bytes("moment-" + i), Site.bytes(value)).get(1, TimeUnit.MINUTES);
+                etcd.getKVClient()
+                        .put(Site.bytes("moment-" + i), Site.bytes(value))
+                        .get(1, TimeUnit.MINUTES);
             }
             return keys;
         });
@@ -179,7 +190,9 @@ final class IntegrityE2E {
     private Map<Path, byte[]> files(String member) throws IOException {
         var files = new HashMap<Path, byte[]>();
         try (var all = Files.walk(site.admin.volume(member).orElseThrow())) {
-            for (Path file : all.filter(any -> any.endsWith("db") || any.toString().endsWith(".wal")).toList()) {
+            for (Path file : all.filter(
+                            any -> any.endsWith("db") || any.toString().endsWith(".wal"))
+                    .toList()) {
                 try (var in = Files.newInputStream(file)) {
                     files.put(file, file.endsWith("db") ? in.readAllBytes() : in.readNBytes(1 << 20));
                 }

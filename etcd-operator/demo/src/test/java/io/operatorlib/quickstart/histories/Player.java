@@ -325,7 +325,8 @@ final class Player {
             String member = site.members().get(choice % history.size());
             corrupted.add(member);
             DatabaseFile.of(member).changeAByte(site, security, "changed");
-            site.admin.edit("db", "{\"maintenance\":{\"corruptionCheck\":{\"intervalSeconds\":" + (900 + played) + "}}}");
+            site.admin.edit(
+                    "db", "{\"maintenance\":{\"corruptionCheck\":{\"intervalSeconds\":" + (900 + played) + "}}}");
             site.awaitReplaced(member, history.size(), security);
         }
     }

@@ -1,20 +1,17 @@
 package io.operatorlib.quickstart.histories;
 
-import io.operatorlib.internal.kube.ListQuery;
-import io.kubernetes.client.openapi.models.EventsV1Event;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.kubernetes.client.openapi.models.V1StorageClass;
-import java.util.ArrayList;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.kubernetes.client.openapi.models.EventsV1Event;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1StorageClass;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
@@ -22,6 +19,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
@@ -30,7 +28,9 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -142,7 +142,8 @@ final class Site {
     void awaitReplaced(String member, int size, Security security) {
         Await.until(
                 member + " is replaced",
-                () -> !members().contains(member) && get("EtcdCluster", "db").toString().contains("NoDifferenceFound"),
+                () -> !members().contains(member)
+                        && get("EtcdCluster", "db").toString().contains("NoDifferenceFound"),
                 () -> get("EtcdCluster", "db").get("status"));
         awaitAtRest("db", size, security);
     }
@@ -154,13 +155,18 @@ final class Site {
                 client.get(BuiltInKinds.of(V1StorageClass.class), new ResourceKey("", "standard")), "provisioner");
         admin.apply("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: " + name + "}, provisioner: "
                 + provisioner + ", allowVolumeExpansion: true}");
-        admin.edit("db", "{\"storage\":{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":\"" + name + "\"}}}");
+        admin.edit(
+                "db",
+                "{\"storage\":{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":\"" + name + "\"}}}");
         Await.until(
                 "all members have volumes of " + size + " in " + name,
-                () -> members().stream().allMatch(member -> client.find(BuiltInKinds.of(V1PersistentVolumeClaim.class), key(member))
-                        .filter(claim -> Json.text(claim, "status", "capacity", "storage").equals(size)
-                                && Json.text(claim, "spec", "storageClassName").equals(name))
-                        .isPresent()),
+                () -> members().stream()
+                        .allMatch(member -> client.find(BuiltInKinds.of(V1PersistentVolumeClaim.class), key(member))
+                                .filter(claim -> Json.text(claim, "status", "capacity", "storage")
+                                                .equals(size)
+                                        && Json.text(claim, "spec", "storageClassName")
+                                                .equals(name))
+                                .isPresent()),
                 () -> get("EtcdCluster", "db").get("status"));
         awaitAtRest("db", members, security);
     }

@@ -12,7 +12,12 @@ import java.util.List;
  * @param problem why several comparisons in a row have failed; otherwise empty
  */
 public record Comparison(
-        List<String> voters, long generation, boolean alarmed, Verdict verdict, List<String> differing, String problem) {
+        List<String> voters,
+        long generation,
+        boolean alarmed,
+        Verdict verdict,
+        List<String> differing,
+        String problem) {
 
     /** Before the first comparison. */
     public static final Comparison NONE = new Comparison(List.of(), 0, false, Verdict.INCONCLUSIVE, List.of(), "");

@@ -67,7 +67,11 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
      * @param suspected the hashes that have to be confirmed
      */
     private record Attempt(
-            Comparison result, Instant at, List<String> processes, int failures, @Nullable Hashes suspected) {}
+            Comparison result,
+            Instant at,
+            List<String> processes,
+            int failures,
+            @Nullable Hashes suspected) {}
 
     private static final Attempt NEVER = new Attempt(Comparison.NONE, Instant.EPOCH, List.of(), 0, null);
 
@@ -97,7 +101,8 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
     }
 
     private static boolean mayGrowUncompared(Observed<ClusterSpec, ?> seen, List<String> voters, Comparison last) {
-        return !last.voters().equals(voters) && voters.size() <= Objects.requireNonNullElse(seen.spec().size(), 0);
+        return !last.voters().equals(voters)
+                && voters.size() <= Objects.requireNonNullElse(seen.spec().size(), 0);
     }
 
     /** The time until the next poll. */
@@ -170,16 +175,19 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
                 .filter(hashes -> hashes.byMember().keySet().equals(members.keySet()));
         var hashes = suspected.map(first -> first.again(members)).orElseGet(() -> Hashes.read(members));
         hashes.byMember().forEach((name, hash) -> {
-            if (hash.memberId() != Objects.requireNonNull(voters.byName().get(name)).id()) {
+            if (hash.memberId()
+                    != Objects.requireNonNull(voters.byName().get(name)).id()) {
                 throw inconclusive("another member answers at the address of " + name);
             }
         });
-        if (!hashes.areComparable() || suspected.filter(first -> !first.equals(hashes)).isPresent()) {
+        if (!hashes.areComparable()
+                || suspected.filter(first -> !first.equals(hashes)).isPresent()) {
             throw inconclusive("the members are at different points of a compaction");
         }
         var differing = hashes.differing();
         if (!differing.isEmpty() && suspected.isEmpty()) {
-            var result = result(seen, voters, Verdict.SUSPECTED, List.of(), last.result().problem());
+            var result = result(
+                    seen, voters, Verdict.SUSPECTED, List.of(), last.result().problem());
             return new Attempt(result, seen.now(), processes, last.failures(), hashes);
         }
         var verdict = differing.isEmpty()

@@ -37,7 +37,8 @@ public record DisarmCorrupt(long clusterId, List<String> voters) implements Exte
                 }
                 var ask = inventory.endpoints().stream()
                         .filter(endpoint -> fresh.byName().values().stream()
-                                .anyMatch(voter -> voter.serving() && voter.peerUrl().equals(endpoint.peerUrl())))
+                                .anyMatch(voter ->
+                                        voter.serving() && voter.peerUrl().equals(endpoint.peerUrl())))
                         .findFirst()
                         .filter(any -> fresh.names().equals(act.voters()))
                         .orElseThrow(() -> new ActionRejectedException(

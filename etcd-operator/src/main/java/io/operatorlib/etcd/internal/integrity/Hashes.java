@@ -51,7 +51,8 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
 
     private static Hashes read(SortedMap<String, EtcdIntegrity> members, Map<String, Long> revisions, boolean idle) {
         var hashes = new TreeMap<String, EtcdIntegrity.Hash>();
-        members.forEach((name, member) -> hashes.put(name, hash(member, Objects.requireNonNull(revisions.get(name)), idle)));
+        members.forEach(
+                (name, member) -> hashes.put(name, hash(member, Objects.requireNonNull(revisions.get(name)), idle)));
         return new Hashes(hashes, idle);
     }
 
@@ -82,7 +83,8 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
         var differing = new ArrayList<>(byMember.keySet());
         byMember.entrySet().stream()
                 .collect(Collectors.groupingBy(
-                        entry -> entry.getValue().revision() + " " + entry.getValue().value(),
+                        entry -> entry.getValue().revision() + " "
+                                + entry.getValue().value(),
                         Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .values()
                 .stream()

@@ -40,7 +40,7 @@ public final class IntegritySteps {
     /** @param next what the cluster needs besides */
     public static NextSteps with(Observed<ClusterSpec, ClusterStatus> seen, NextSteps next) {
         var record = next.record().filter(BootstrapRecord::hasFormed);
-        if (record.isEmpty()) {
+        if (record.isEmpty() || BootstrapRecord.find(seen).isEmpty()) {
             return next;
         }
         var steps = new IntegritySteps(seen);
@@ -48,13 +48,16 @@ public final class IntegritySteps {
         var plan = next.reason() == Reason.PAUSED
                 ? Plan.<ClusterStatus>withoutStatus()
                 : voters.map(steps::plan).orElseGet(Plan::withoutStatus);
-        var condition = steps.condition(voters.map(Voters::names).orElse(record.get().formed()), voters);
+        var condition =
+                steps.condition(voters.map(Voters::names).orElse(record.get().formed()), voters);
         return next.withPlan(plan.and(next.plan()).condition(condition));
     }
 
     /** The last comparison, if it is of these members. */
     private Optional<Comparison> current(Voters voters) {
-        return seen.externalState(Comparison.class).known().filter(last -> last.voters().equals(voters.names()));
+        return seen.externalState(Comparison.class)
+                .known()
+                .filter(last -> last.voters().equals(voters.names()));
     }
 
     private Plan<ClusterStatus> plan(Voters voters) {
@@ -84,10 +87,15 @@ public final class IntegritySteps {
         if (!voters.alarmed() && voters.names().size() >= SpecCheck.size(seen.spec())) {
             return stored(CorruptMembers.NONE);
         }
-        var plan = stored(removed.isEmpty() ? CorruptMembers.NONE : new CorruptMembers(removed, recorded.majority(), recorded.repeats()));
+        var plan = stored(
+                removed.isEmpty()
+                        ? CorruptMembers.NONE
+                        : new CorruptMembers(removed, recorded.majority(), recorded.repeats()));
         return mayDisarm(voters) && comparison.alarmed()
                 ? plan.run(new DisarmCorrupt(voters.membership().clusterId(), voters.names()))
-                        .event("AlarmCleared", "cleared the alarm CORRUPT: a member was removed, and the others have the same data")
+                        .event(
+                                "AlarmCleared",
+                                "cleared the alarm CORRUPT: a member was removed, and the others have the same data")
                 : plan;
     }
 
@@ -97,7 +105,9 @@ public final class IntegritySteps {
 
     private Plan<ClusterStatus> stored(CorruptMembers corrupt) {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        return corrupt.equals(recorded) ? plan : plan.patch(BootstrapRecord.find(seen).orElseThrow(), corrupt.stored());
+        return corrupt.equals(recorded)
+                ? plan
+                : plan.patch(BootstrapRecord.find(seen).orElseThrow(), corrupt.stored());
     }
 
     private Condition condition(List<String> members, Optional<Voters> voters) {
@@ -106,14 +116,18 @@ public final class IntegritySteps {
         }
         if (!recorded.among(members).isEmpty()) {
             return Condition.of(
-                    CONDITION, false, recorded.majority() ? "MemberCorrupt" : "NoMajority", recorded.describe(seen.spec(), members));
+                    CONDITION,
+                    false,
+                    recorded.majority() ? "MemberCorrupt" : "NoMajority",
+                    recorded.describe(seen.spec(), members));
         }
         if (!recorded.names().isEmpty()) {
             return Condition.of(
                     CONDITION,
                     false,
                     "Replacing",
-                    "removed " + String.join(", ", recorded.names()) + ", whose data differed; new members join, and are compared");
+                    "removed " + String.join(", ", recorded.names())
+                            + ", whose data differed; new members join, and are compared");
         }
         if (members.size() == 1) {
             return Condition.unknown(CONDITION, "NotCompared", "a single member cannot be compared with another one");
@@ -136,7 +150,9 @@ public final class IntegritySteps {
                 .known()
                 .map(Comparison::problem)
                 .filter(problem -> !problem.isEmpty())
-                .map(problem -> Condition.unknown(CONDITION, "NotCompared", "the last comparisons have failed: " + problem))
-                .orElseGet(() -> Condition.of(CONDITION, true, "NoDifferenceFound", "no comparison has found a difference"));
+                .map(problem ->
+                        Condition.unknown(CONDITION, "NotCompared", "the last comparisons have failed: " + problem))
+                .orElseGet(() ->
+                        Condition.of(CONDITION, true, "NoDifferenceFound", "no comparison has found a difference"));
     }
 }

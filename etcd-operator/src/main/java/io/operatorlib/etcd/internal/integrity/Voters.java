@@ -29,7 +29,9 @@ record Voters(Membership membership, SortedMap<String, Membership.Member> byName
      * another one. Releases of etcd have differed in what they hash.
      */
     static Optional<Voters> comparable(Observed<ClusterSpec, ?> seen) {
-        if (seen.deleting() || seen.spec().isPaused() || !CorruptionCheck.of(seen.spec()).isEnabled()) {
+        if (seen.deleting()
+                || seen.spec().isPaused()
+                || !CorruptionCheck.of(seen.spec()).isEnabled()) {
             return Optional.empty();
         }
         return of(seen).filter(voters -> {

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import java.util.OptionalLong;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The databases of the members that answer.
@@ -36,18 +36,20 @@ public record Databases(List<Etcd.Database> members) {
         @Override
         public Databases poll(Observed<ClusterSpec, ClusterStatus> seen) {
             var record = BootstrapRecord.find(seen).map(BootstrapRecord::read);
-            boolean unreachable = seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
-                    && !unknown.pending();
+            boolean unreachable =
+                    seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
+                            && !unknown.pending();
             if (record.isEmpty() || unreachable || ClusterTls.isPending(seen)) {
                 return NONE;
             }
             var inventory = MemberInventory.of(seen);
-            return new Databases(inventory.client(etcd).databases(record.get().clusterId(), inventory.endpoints()).stream()
-                    .map(one -> one.noSpace()
-                            ? one
-                            : new Etcd.Database(one.memberId(), one.size(), one.sizeInUse(), 0, false))
-                    .sorted(Comparator.comparing(Etcd.Database::memberId))
-                    .toList());
+            return new Databases(
+                    inventory.client(etcd).databases(record.get().clusterId(), inventory.endpoints()).stream()
+                            .map(one -> one.noSpace()
+                                    ? one
+                                    : new Etcd.Database(one.memberId(), one.size(), one.sizeInUse(), 0, false))
+                            .sorted(Comparator.comparing(Etcd.Database::memberId))
+                            .toList());
         }
 
         /** The time until the next observation. */
@@ -59,7 +61,9 @@ public record Databases(List<Etcd.Database> members) {
             var known = of(seen);
             boolean incomplete = membership.get().voters().stream()
                     .anyMatch(voter -> voter.serving() && known.of(voter.id()).isEmpty());
-            return incomplete || hasNoSpace(membership.get()) || DefragmentationRecord.of(seen).isBusy()
+            return incomplete
+                            || hasNoSpace(membership.get())
+                            || DefragmentationRecord.of(seen).isBusy()
                     ? AWAITED
                     : STEADY;
         }
@@ -81,6 +85,7 @@ public record Databases(List<Etcd.Database> members) {
 
     /** Tells whether the alarm NOSPACE is raised. */
     static boolean hasNoSpace(Membership membership) {
-        return membership.members().stream().anyMatch(member -> Alarms.of(member).contains(Alarms.Type.NOSPACE));
+        return membership.members().stream()
+                .anyMatch(member -> Alarms.of(member).contains(Alarms.Type.NOSPACE));
     }
 }

@@ -1,10 +1,5 @@
 package io.operatorlib.etcd.internal.operator;
 
-import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
-import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
-import io.operatorlib.etcd.internal.integrity.Comparison;
-import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
-import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -36,6 +31,11 @@ import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
+import io.operatorlib.etcd.internal.integrity.Comparison;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
+import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
+import io.operatorlib.etcd.internal.maintenance.Databases;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
 import io.operatorlib.etcd.internal.reconcile.ClusterGauges;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;

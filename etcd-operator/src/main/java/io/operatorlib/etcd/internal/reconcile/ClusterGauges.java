@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus.MemberStatus;

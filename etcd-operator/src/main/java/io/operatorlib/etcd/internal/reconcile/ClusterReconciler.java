@@ -1,10 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.maintenance.Databases;
-import io.operatorlib.etcd.internal.integrity.IntegritySteps;
-import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
-import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
-import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -31,8 +26,13 @@ import io.operatorlib.etcd.internal.cluster.steps.Hibernation;
 import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
 import io.operatorlib.etcd.internal.cluster.steps.ServingCluster;
 import io.operatorlib.etcd.internal.cluster.steps.UnreachableCluster;
+import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.operatorlib.etcd.internal.coreos.CoreOsMembers;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
+import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
+import io.operatorlib.etcd.internal.integrity.IntegritySteps;
+import io.operatorlib.etcd.internal.maintenance.Databases;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.etcd.internal.restore.RestoreSteps;
 import io.operatorlib.etcd.internal.restore.SnapshotData;
 import io.operatorlib.etcd.internal.security.CertificateIssuer;
@@ -146,7 +146,12 @@ public final class ClusterReconciler {
             return map.map(stored -> paused.withRecord(BootstrapRecord.read(stored)))
                     .orElse(paused);
         }
-        var extensions = new Extensions(new SnapshotData(operatorImage, seen.now()), UpgradeSnapshot::new, ComparisonObserver.isAwaited(seen), MaintenanceSteps.changes(seen), Databases.largest(seen));
+        var extensions = new Extensions(
+                new SnapshotData(operatorImage, seen.now()),
+                UpgradeSnapshot::new,
+                ComparisonObserver.isAwaited(seen),
+                MaintenanceSteps.changes(seen),
+                Databases.largest(seen));
         var bootstrap = new Bootstrap(seen, inventory, extensions);
         if (map.isEmpty()) {
             return bootstrap.withoutRecord();

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
-import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.Etcd;
@@ -13,6 +11,8 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.etcd.internal.restore.Restoration;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +96,8 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
     }
 
     private static Duration atRest(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
-        if (!inventory.pods().values().stream().allMatch(PodView::ready) || MaintenanceSteps.changes(seen).busy()) {
+        if (!inventory.pods().values().stream().allMatch(PodView::ready)
+                || MaintenanceSteps.changes(seen).busy()) {
             return DEGRADED;
         }
         return DatabaseReport.isNearlyFull(seen) ? BLOCKED : STEADY;

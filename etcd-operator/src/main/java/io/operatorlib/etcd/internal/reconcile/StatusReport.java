@@ -1,9 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
-import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
-import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
-import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -14,6 +10,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.backup.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
@@ -28,6 +25,9 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
+import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
+import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.etcd.internal.security.EncryptionReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,7 +81,8 @@ final class StatusReport {
         var safe = settingsSafe().map(reported::condition).orElse(reported);
         var snapshot =
                 next.record().flatMap(record -> new UpgradeSnapshot(seen, inventory, record).condition(next.target()));
-        return warned(database.reported(encryption.reported(snapshot.map(safe::condition).orElse(safe)), AVAILABLE));
+        return warned(database.reported(
+                encryption.reported(snapshot.map(safe::condition).orElse(safe)), AVAILABLE));
     }
 
     private ClusterStatus status() {
@@ -107,7 +108,8 @@ final class StatusReport {
     }
 
     private @Nullable List<String> corruptMembers() {
-        var names = CorruptMembers.of(seen).among(next.record().map(BootstrapRecord::formed).orElse(List.of()));
+        var names = CorruptMembers.of(seen)
+                .among(next.record().map(BootstrapRecord::formed).orElse(List.of()));
         return names.isEmpty() ? null : names;
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.restore;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -13,6 +12,7 @@ import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;

@@ -130,7 +130,9 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
 
     /** Why only a user can tell whether it has data; empty if it has. Call it only if there is no {@link #obstacle}. */
     Optional<String> doubt() {
-        if (members.isEmpty() ? template().persistent() != null : members.stream().noneMatch(this::isWithoutVolume)) {
+        if (members.isEmpty()
+                ? template().persistent() != null
+                : members.stream().noneMatch(this::isWithoutVolume)) {
             return map.isEmpty()
                             && members.stream()
                                     .anyMatch(part -> !part.annotation(Annotations.UNFORMED)

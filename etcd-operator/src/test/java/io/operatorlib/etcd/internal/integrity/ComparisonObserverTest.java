@@ -161,7 +161,8 @@ final class ComparisonObserverTest {
         cluster.known();
         polls(1);
         cluster.releases.clear();
-        cluster.edited(SPEC.replace("}", ",'maintenance':{'corruptionCheck':{'enabled':false}}}")).known();
+        cluster.edited(SPEC.replace("}", ",'maintenance':{'corruptionCheck':{'enabled':false}}}"))
+                .known();
         polls(1);
         cluster.edited(SPEC.replace("}", ",'paused':true}"));
         polls(1);

@@ -1,8 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.integrity.Comparison;
-import org.jspecify.annotations.Nullable;
-import io.operatorlib.etcd.internal.maintenance.Databases;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -41,6 +38,8 @@ import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
+import io.operatorlib.etcd.internal.integrity.Comparison;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.SnapshotData;
@@ -53,6 +52,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The observed state of a cluster named db. Tests start from a running cluster of three members and change it. */
 public final class ClusterFixture {

@@ -21,7 +21,6 @@ import testsupport.Checkout;
 final class ClusterGaugesTest {
     private static final ClusterStatus.Database DATABASE = new ClusterStatus.Database(30L, 20L, 40, List.of("NOSPACE"));
 
-
     @Test
     void gaugesShowTheStatusInNumbers() {
         var status = new ClusterStatus(

@@ -42,7 +42,8 @@ public final class ModelCorruption {
     /** The running voting members whose data is damaged. */
     public List<EtcdProcess> damaged() {
         return model.running(process -> process.dir.damage() != 0
-                && model.agreed(model.clusters().get(model.clusters().size() - 1)).votes(process.id()));
+                && model.agreed(model.clusters().get(model.clusters().size() - 1))
+                        .votes(process.id()));
     }
 
     public long revision(Optional<EtcdProcess> member) {
@@ -52,7 +53,8 @@ public final class ModelCorruption {
     public EtcdIntegrity.Hash hash(Optional<EtcdProcess> member, long revision) {
         var process = serving(member);
         if (revision > process.applied().revision()) {
-            throw new EtcdException(EtcdException.Reason.REFUSED, "etcdserver: mvcc: required revision is a future revision");
+            throw new EtcdException(
+                    EtcdException.Reason.REFUSED, "etcdserver: mvcc: required revision is a future revision");
         }
         hashes++;
         long hashed = revision == 0 ? process.applied().revision() : revision;
@@ -60,7 +62,8 @@ public final class ModelCorruption {
     }
 
     private EtcdProcess serving(Optional<EtcdProcess> member) {
-        return member.filter(process -> model.canRead(process) && process.applied().votes(process.id()))
+        return member.filter(
+                        process -> model.canRead(process) && process.applied().votes(process.id()))
                 .orElseThrow(() -> new EtcdException(EtcdException.Reason.NO_ANSWER, "no answer in time"));
     }
 

@@ -1,18 +1,18 @@
 package io.operatorlib.etcd.sim.integrity;
 
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.FaultReport;
-import io.operatorlib.etcd.CrashSample;
-import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.FaultReport;
+import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import testsupport.Sampled;
 
 /** Corrupt members on the model of etcd, in which a new member copies the damage of the leader. */
 @Sampled
@@ -69,7 +69,9 @@ class EtcdCorruptionTest {
             cluster.model().corruption().raiseAlarm(leader(cluster).id());
             sim.pass(MINUTE);
             assertThat(cluster.state().listed()).isEqualTo(left).hasSize(2);
-            assertThat(cluster.state().condition("DataConsistent")).startsWith("False NoMajority").contains("EtcdRestore");
+            assertThat(cluster.state().condition("DataConsistent"))
+                    .startsWith("False NoMajority")
+                    .contains("EtcdRestore");
             assertThat(cluster.state().condition("Ready")).startsWith("False DataDiffers");
             assertThat(corruptMembers(cluster)).isEqualTo(2);
             assertThat(cluster.model().corruption().hasAlarm()).isTrue();
@@ -84,7 +86,9 @@ class EtcdCorruptionTest {
             sim.pass(MINUTE);
             assertThat(cluster.state().listed()).isEqualTo(members);
             assertThat(cluster.model().corruption().hasAlarm()).isTrue();
-            assertThat(cluster.state().condition("DataConsistent")).startsWith("False AlarmRaised").contains("same keys");
+            assertThat(cluster.state().condition("DataConsistent"))
+                    .startsWith("False AlarmRaised")
+                    .contains("same keys");
         });
     }
 
@@ -96,10 +100,13 @@ class EtcdCorruptionTest {
             corrupt.dir.damage(1);
             cluster.editSpec("maintenance", "{\"corruptionCheck\":{\"replace\":false}}");
             sim.pass(MINUTE);
-            assertThat(cluster.state().condition("DataConsistent")).startsWith("False MemberCorrupt").contains(corrupt.flags.name());
+            assertThat(cluster.state().condition("DataConsistent"))
+                    .startsWith("False MemberCorrupt")
+                    .contains(corrupt.flags.name());
             assertThat(corruptMembers(cluster)).isEqualTo(1);
             String pod = TestCluster.PODS + "/" + corrupt.flags.name();
-            assertThat(Json.object(cluster.kubernetes().get(pod).orElseThrow(), "metadata", "labels").keySet())
+            assertThat(Json.object(cluster.kubernetes().get(pod).orElseThrow(), "metadata", "labels")
+                            .keySet())
                     .doesNotContain("etcd.database.coreos.com/role");
             cluster.kubernetes().delete(pod);
             isCured(cluster, healthy);
@@ -112,7 +119,9 @@ class EtcdCorruptionTest {
             var healthy = followers(cluster);
             cluster.editSpec("maintenance", OFTEN);
             cluster.eventually(TestCluster.CONVERGED, "the operator gives up", () -> {
-                cluster.model().running(process -> !healthy.contains(process)).forEach(process -> process.dir.damage(1));
+                cluster.model()
+                        .running(process -> !healthy.contains(process))
+                        .forEach(process -> process.dir.damage(1));
                 return cluster.state().condition("Ready").contains("check the nodes and disks");
             });
             assertThat(cluster.model().running(healthy::contains)).hasSize(2);
@@ -143,7 +152,9 @@ class EtcdCorruptionTest {
 
     private static int corruptMembers(TestCluster cluster) {
         var resource = cluster.kubernetes().get(TestCluster.CLUSTERS + "/" + TestCluster.NAME);
-        return Json.object(resource.orElseThrow(), "status").getAsJsonArray("corruptMembers").size();
+        return Json.object(resource.orElseThrow(), "status")
+                .getAsJsonArray("corruptMembers")
+                .size();
     }
 
     private static void isCured(TestCluster cluster, List<EtcdProcess> healthy) {
@@ -155,6 +166,8 @@ class EtcdCorruptionTest {
                         && !corruption.hasAlarm()
                         && cluster.isComplete()
                         && cluster.state().condition("DataConsistent").startsWith("True"));
-        assertThat(cluster.model().running(healthy::contains)).as("the healthy members stay").isEqualTo(healthy);
+        assertThat(cluster.model().running(healthy::contains))
+                .as("the healthy members stay")
+                .isEqualTo(healthy);
     }
 }

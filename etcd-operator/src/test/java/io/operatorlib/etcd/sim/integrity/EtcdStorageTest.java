@@ -1,14 +1,12 @@
 package io.operatorlib.etcd.sim.integrity;
 
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.FaultReport;
-import io.operatorlib.etcd.CrashSample;
-import testsupport.Samples;
-import testsupport.Sampled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.FaultReport;
+import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** Changes of the storage on the model of etcd, which checks that no acknowledged write is lost. */
 @Sampled
@@ -24,33 +24,35 @@ class EtcdStorageTest {
     private static final CrashSample CRASHES = new CrashSample(97, 23);
 
     static List<Named<Consumer<TestCluster>>> changes() {
-        return Samples.everyNth(2, List.of(
-                Named.of("larger volumes", cluster -> {
-                    onVolumes(cluster, 3);
-                    var pods = pods(cluster);
-                    cluster.volumes("2Gi", null);
-                    arrives(cluster, 3);
-                    assertThat(pods(cluster)).isEqualTo(pods);
-                }),
-                Named.of("another class", cluster -> {
-                    onVolumes(cluster, 3);
-                    cluster.volumes("1Gi", "fixed");
-                    arrives(cluster, 3);
-                }),
-                Named.of("one member gets a volume", cluster -> {
-                    cluster.create(1);
-                    cluster.converges(1);
-                    cluster.injectFaultsFromHere();
-                    cluster.volumes("1Gi", null);
-                    arrives(cluster, 1);
-                }),
-                Named.of("one member gets a smaller volume, and then none", cluster -> {
-                    onVolumes(cluster, 1);
-                    cluster.volumes("512Mi", null);
-                    arrives(cluster, 1);
-                    cluster.noVolumes();
-                    arrives(cluster, 1);
-                })));
+        return Samples.everyNth(
+                2,
+                List.of(
+                        Named.of("larger volumes", cluster -> {
+                            onVolumes(cluster, 3);
+                            var pods = pods(cluster);
+                            cluster.volumes("2Gi", null);
+                            arrives(cluster, 3);
+                            assertThat(pods(cluster)).isEqualTo(pods);
+                        }),
+                        Named.of("another class", cluster -> {
+                            onVolumes(cluster, 3);
+                            cluster.volumes("1Gi", "fixed");
+                            arrives(cluster, 3);
+                        }),
+                        Named.of("one member gets a volume", cluster -> {
+                            cluster.create(1);
+                            cluster.converges(1);
+                            cluster.injectFaultsFromHere();
+                            cluster.volumes("1Gi", null);
+                            arrives(cluster, 1);
+                        }),
+                        Named.of("one member gets a smaller volume, and then none", cluster -> {
+                            onVolumes(cluster, 1);
+                            cluster.volumes("512Mi", null);
+                            arrives(cluster, 1);
+                            cluster.noVolumes();
+                            arrives(cluster, 1);
+                        })));
     }
 
     @ParameterizedTest
@@ -82,17 +84,21 @@ class EtcdStorageTest {
             assertThat(pods(cluster)).isEqualTo(pods);
 
             var members = cluster.state().listed();
-            cluster.kubernetes().delete(TestCluster.PODS + "/" + members.iterator().next());
+            cluster.kubernetes()
+                    .delete(TestCluster.PODS + "/" + members.iterator().next());
             sim.pass(Duration.ofSeconds(30));
             assertThat(cluster.model().running(cluster.model()::canRead)).hasSize(3);
 
             cluster.volumes("1Gi", "fixed");
             arrives(cluster, 3);
-            assertThat(cluster.state().listed()).as("going back replaces nobody").isEqualTo(members);
+            assertThat(cluster.state().listed())
+                    .as("going back replaces nobody")
+                    .isEqualTo(members);
 
             cluster.volumes("2Gi", "fixed");
             sim.pass(Duration.ofMinutes(1));
-            cluster.kubernetes().patch("/apis/storage.k8s.io/v1/storageclasses/fixed", "{\"allowVolumeExpansion\":true}");
+            cluster.kubernetes()
+                    .patch("/apis/storage.k8s.io/v1/storageclasses/fixed", "{\"allowVolumeExpansion\":true}");
             arrives(cluster, 3);
             assertThat(cluster.state().listed()).isEqualTo(members);
         }
@@ -150,6 +156,8 @@ class EtcdStorageTest {
     }
 
     private static List<String> pods(TestCluster cluster) {
-        return cluster.kubernetes().list(TestCluster.PODS).stream().map(Json::uid).toList();
+        return cluster.kubernetes().list(TestCluster.PODS).stream()
+                .map(Json::uid)
+                .toList();
     }
 }

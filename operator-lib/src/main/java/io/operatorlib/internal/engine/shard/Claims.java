@@ -1,7 +1,5 @@
 package io.operatorlib.internal.engine.shard;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
 import com.google.gson.JsonObject;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,6 +20,7 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,7 +169,9 @@ public final class Claims {
     public void awaitUnsharded() throws InterruptedException {
         for (int tries = 1; !stopped && !vacant(shard.unshardedLease()); tries++) {
             if (tries == 2) {
-                LOG.warn("the shard waits until the operator without shards has stopped lease={}", shard.unshardedLease());
+                LOG.warn(
+                        "the shard waits until the operator without shards has stopped lease={}",
+                        shard.unshardedLease());
             }
             scheduler.sleep(AGAIN);
         }
@@ -286,7 +288,9 @@ public final class Claims {
         }
         readiness.catchUp(() -> !stopped);
         if (!stopped) {
-            var all = arriving.stream().sorted(Comparator.comparing(ObjectRef::toString)).toList();
+            var all = arriving.stream()
+                    .sorted(Comparator.comparing(ObjectRef::toString))
+                    .toList();
             arriving.clear();
             all.forEach(arrived);
             LOG.info("resources have entered the shard shard={} resources={}", shard.name(), all.size());

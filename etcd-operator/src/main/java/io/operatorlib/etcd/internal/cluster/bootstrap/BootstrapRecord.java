@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.bootstrap;
 
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -9,6 +8,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +205,8 @@ public record BootstrapRecord(
     public boolean hasUnconfirmedEdits(Observed<ClusterSpec, ?> seen) {
         return rollouts.refusedGeneration().equals(Optional.of(seen.meta().generation()))
                 || (!rollouts.storageEdits()
-                        && !template.differingFields(template.storedIn(seen.spec().storage()))
+                        && !template.differingFields(
+                                        template.storedIn(seen.spec().storage()))
                                 .isEmpty());
     }
 

@@ -64,14 +64,18 @@ public record CorruptMembers(List<String> names, boolean majority, int repeats) 
     public String describe(ClusterSpec spec, Collection<String> members) {
         String listed = String.join(", ", among(members));
         if (!majority) {
-            return "the data of " + listed + " differs, and no majority agrees. No member is added or replaced. Restore a"
+            return "the data of " + listed
+                    + " differs, and no majority agrees. No member is added or replaced. Restore a"
                     + " backup, or the data of the member that you trust, with an EtcdRestore";
         }
         String found = "the data of " + listed + " differs from that of the majority";
         if (areReplaced(spec)) {
             return found + ", and is being replaced";
         }
-        return found + (repeats > MOST_REPEATS ? ", as did that of the members that it has replaced: check the nodes and disks" : "")
+        return found
+                + (repeats > MOST_REPEATS
+                        ? ", as did that of the members that it has replaced: check the nodes and disks"
+                        : "")
                 + ". It is out of the client Service. To replace it, delete its volume claim and its pod";
     }
 }

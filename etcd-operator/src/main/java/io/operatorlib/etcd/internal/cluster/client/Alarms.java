@@ -1,16 +1,16 @@
 package io.operatorlib.etcd.internal.cluster.client;
 
 import io.etcd.jetcd.api.AlarmMember;
-import java.util.function.Predicate;
-import java.util.List;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.Channel;
 import io.operatorlib.etcd.Membership;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,7 +38,8 @@ public final class Alarms {
     /** Tells whether a member reports another alarm than NOSPACE, or an error. */
     public static boolean reportsMoreThanNoSpace(Membership.Member member) {
         return member.health() instanceof Membership.Serving serving
-                && serving.errors().stream().anyMatch(error -> !in(List.of(error)).contains(Type.NOSPACE));
+                && serving.errors().stream()
+                        .anyMatch(error -> !in(List.of(error)).contains(Type.NOSPACE));
     }
 
     /** The alarms among the errors in the status of a member. */
@@ -56,7 +57,9 @@ public final class Alarms {
             return List.of();
         }
         return serving.errors().stream()
-                .filter(error -> ALARM.matcher(error).results().anyMatch(alarm -> type.name().equals(alarm.group(1))))
+                .filter(error -> ALARM.matcher(error)
+                        .results()
+                        .anyMatch(alarm -> type.name().equals(alarm.group(1))))
                 .map(MEMBER_ID::matcher)
                 .map(id -> id.find() ? Long.parseUnsignedLong(id.group(1)) : 0L)
                 .toList();
@@ -78,11 +81,15 @@ public final class Alarms {
 
     private static int clear(Channel channel, Duration atMost, Predicate<AlarmMember> which) {
         var stub = MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(atMost.toMillis(), TimeUnit.MILLISECONDS);
-        var alarms = stub.alarm(AlarmRequest.newBuilder()
+        var alarms = stub
+                .alarm(AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.GET)
                         .setAlarm(AlarmType.NONE)
                         .build())
-                .getAlarmsList().stream().filter(which).toList();
+                .getAlarmsList()
+                .stream()
+                .filter(which)
+                .toList();
         for (var alarm : alarms) {
             // the number rather than the constant, which this client lacks for CORRUPT
             var unused = stub.alarm(AlarmRequest.newBuilder()

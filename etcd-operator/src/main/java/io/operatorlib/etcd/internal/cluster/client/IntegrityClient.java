@@ -17,7 +17,8 @@ public record IntegrityClient(Channel channel, Duration readDeadline) implements
 
     @Override
     public long revision() {
-        var anyKey = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("\0")).setCountOnly(true);
+        var anyKey =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("\0")).setCountOnly(true);
         return EtcdErrors.call(() -> KVGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(readDeadline)
                 .range(anyKey.build())
@@ -40,7 +41,8 @@ public record IntegrityClient(Channel channel, Duration readDeadline) implements
     @Override
     public void disarm(Duration atMost) {
         var stub = MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(atMost);
-        for (var alarm : EtcdErrors.call(() -> stub.alarm(AlarmRequest.getDefaultInstance())).getAlarmsList()) {
+        for (var alarm : EtcdErrors.call(() -> stub.alarm(AlarmRequest.getDefaultInstance()))
+                .getAlarmsList()) {
             if (alarm.getAlarmValue() == CORRUPT) {
                 var unused = EtcdErrors.call(() -> stub.alarm(AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.membership;
 
-import io.operatorlib.etcd.Storage;
 import static io.operatorlib.etcd.MemberState.*;
 
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -12,6 +11,7 @@ import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Storage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;

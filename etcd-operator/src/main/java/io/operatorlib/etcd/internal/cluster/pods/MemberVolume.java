@@ -1,33 +1,33 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
-import java.util.stream.Stream;
-import java.time.OffsetDateTime;
-import java.time.Instant;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import io.operatorlib.etcd.Storage;
 import io.kubernetes.client.custom.Quantity;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
-import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
+import io.operatorlib.etcd.Storage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The volume claims of members. A claim that must be deleted together with its cluster has the cluster as its owner. One that
@@ -113,7 +113,8 @@ public final class MemberVolume {
             V1PersistentVolumeClaim claim, Storage.Persistent recorded, Storage.@Nullable Persistent declared) {
         String request = request(claim);
         String actualClass = claim.getSpec() == null ? null : claim.getSpec().getStorageClassName();
-        boolean hasDeclaredClass = declared != null && actualClass != null && actualClass.equals(declared.storageClassName());
+        boolean hasDeclaredClass =
+                declared != null && actualClass != null && actualClass.equals(declared.storageClassName());
         return new Storage.Persistent(
                 StorageSizes.isLess(request, recorded.size()) ? request : recorded.size(),
                 hasDeclaredClass ? actualClass : recorded.storageClassName(),

@@ -154,8 +154,10 @@ public final class Rollout {
      */
     private boolean leaves(Unit unit) {
         boolean sameRelease = unit.template().release().equals(target.template().release());
-        boolean alwaysInPlace = unit.hasVolume() || (change(unit) != MemberChange.POD && (!sameRelease || unit.stuck()));
-        return behind(unit) && (!alwaysInPlace || change(unit) == MemberChange.MEMBER || isUnprepared(unit) || moves(unit));
+        boolean alwaysInPlace =
+                unit.hasVolume() || (change(unit) != MemberChange.POD && (!sameRelease || unit.stuck()));
+        return behind(unit)
+                && (!alwaysInPlace || change(unit) == MemberChange.MEMBER || isUnprepared(unit) || moves(unit));
     }
 
     /**

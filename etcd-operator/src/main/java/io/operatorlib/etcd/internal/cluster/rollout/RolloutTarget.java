@@ -1,9 +1,8 @@
 package io.operatorlib.etcd.internal.cluster.rollout;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
-import java.util.Objects;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
@@ -12,6 +11,7 @@ import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;

@@ -21,7 +21,8 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
 
     /** A member that moves to a storage of limited size. */
     private Optional<MemberTemplate> moving(RolloutTarget target) {
-        return target.isActive() && StorageSizes.capacity(target.template().storage()).isPresent()
+        return target.isActive()
+                        && StorageSizes.capacity(target.template().storage()).isPresent()
                 ? templates.stream()
                         .filter(has -> MemberChange.between(has, target.template()) == MemberChange.MEMBER)
                         .findFirst()

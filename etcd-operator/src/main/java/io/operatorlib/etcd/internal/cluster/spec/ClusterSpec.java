@@ -27,9 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param restoreFrom the snapshot with whose data a new cluster starts
  * @param userSecret the Secret with the user with which the operator asks etcd
  */
-@Description(
-        "The desired state of an etcd cluster. Everything can be changed at any time: the operator changes"
-                + " one member after the other, and the cluster serves meanwhile.")
+@Description("The desired state of an etcd cluster. Everything can be changed at any time: the operator changes"
+        + " one member after the other, and the cluster serves meanwhile.")
 @Rule(
         value = "has(self.size)",
         message = "size is missing: set the number of members of the cluster",
@@ -74,9 +73,8 @@ public record ClusterSpec(
         @Nullable
         String image,
 
-        @Description(
-                "Where members keep their data: either emptyDir or persistent. A larger size expands the volumes."
-                        + " Any other change, except of the retention, replaces one member after the other. Default: emptyDir.")
+        @Description("Where members keep their data: either emptyDir or persistent. A larger size expands the volumes."
+                + " Any other change, except of the retention, replaces one member after the other. Default: emptyDir.")
         @Nullable
         Storage storage,
 

@@ -58,7 +58,8 @@ public record ClusterStatus(
             @Nullable
             Long sizeBytes,
 
-            @Description("Size of the keys and their history in the fullest database. A defragmentation frees the rest.")
+            @Description(
+                    "Size of the keys and their history in the fullest database. A defragmentation frees the rest.")
             @Nullable
             Long sizeInUseBytes,
 

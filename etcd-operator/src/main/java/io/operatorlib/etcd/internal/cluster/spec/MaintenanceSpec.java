@@ -45,15 +45,17 @@ public record MaintenanceSpec(
             @Nullable
             Boolean automatic,
 
-            @Description("Free space in a member's database from which it is defragmented, for example 500Mi. Default: a"
-                    + " third of the database, and at least 100Mi. Near the quota, a tenth of the quota is enough.")
+            @Description(
+                    "Free space in a member's database from which it is defragmented, for example 500Mi. Default: a"
+                            + " third of the database, and at least 100Mi. Near the quota, a tenth of the quota is enough.")
             @MaxLength(32)
             @Pattern(EmptyValues.OR_PATTERN + SpecCheck.QUANTITY)
             @Nullable
             String minimumGain,
 
-            @Description("The time in which a defragmentation may begin. Requests and the alarm NOSPACE do not wait for it."
-                    + " Default: any time.")
+            @Description(
+                    "The time in which a defragmentation may begin. Requests and the alarm NOSPACE do not wait for it."
+                            + " Default: any time.")
             @Nullable
             Window window) {
 
@@ -106,8 +108,9 @@ public record MaintenanceSpec(
             @Nullable
             String defragmentAt,
 
-            @Description("Gives all members new pods, one at a time, once this time has come. Members without volumes are"
-                    + " replaced by new ones.")
+            @Description(
+                    "Gives all members new pods, one at a time, once this time has come. Members without volumes are"
+                            + " replaced by new ones.")
             @MaxLength(40)
             @Pattern(TIME)
             @Nullable
@@ -124,8 +127,9 @@ public record MaintenanceSpec(
             @Nullable
             String moveLeaderTo,
 
-            @Description("Name of a member that is replaced by a new one, with a new volume. Names are not used again, so"
-                    + " this needs no time.")
+            @Description(
+                    "Name of a member that is replaced by a new one, with a new volume. Names are not used again, so"
+                            + " this needs no time.")
             @MaxLength(63)
             @Nullable
             String replaceMember) {

@@ -41,7 +41,9 @@ record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> me
     }
 
     Decision instead(Decision planned) {
-        if (!applies() || planned instanceof Decision.Blocked || (planned instanceof Decision.Do any && repairs(any.move()))) {
+        if (!applies()
+                || planned instanceof Decision.Blocked
+                || (planned instanceof Decision.Do any && repairs(any.move()))) {
             return planned;
         }
         if (removes()) {
@@ -63,7 +65,8 @@ record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> me
     }
 
     private Decision removal() {
-        var learner = members.stream().filter(member -> member.state().learner()).findFirst();
+        var learner =
+                members.stream().filter(member -> member.state().learner()).findFirst();
         if (learner.isPresent()) {
             return new Decision.Do(new Move.Remove(learner.get()));
         }

@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import java.util.OptionalLong;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
+import java.util.OptionalLong;
 
 /**
  * What features add to the decisions of the core, which knows them only through these components.
@@ -10,4 +10,9 @@ import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
  * @param comparing whether the data of the members is being compared, so that none may be added or changed yet
  * @param databaseBytes the size of the largest database file of a member; empty if it is not known
  */
-public record Extensions(InitialData initialData, RolloutGate.Factory gates, boolean comparing, RequestedChanges requested, OptionalLong databaseBytes) {}
+public record Extensions(
+        InitialData initialData,
+        RolloutGate.Factory gates,
+        boolean comparing,
+        RequestedChanges requested,
+        OptionalLong databaseBytes) {}

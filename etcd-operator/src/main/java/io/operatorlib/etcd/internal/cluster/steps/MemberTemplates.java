@@ -84,11 +84,11 @@ final class MemberTemplates {
         var listed = new TreeMap<String, Membership.Member>();
         membership.members().forEach(member -> listed.put(name(member), member));
         return new Rollout(
-                members.stream()
-                        .map(member -> unit(member, Optional.ofNullable(listed.get(member.name()))))
-                        .toList(),
-                target,
-                record.rollouts().minor())
+                        members.stream()
+                                .map(member -> unit(member, Optional.ofNullable(listed.get(member.name()))))
+                                .toList(),
+                        target,
+                        record.rollouts().minor())
                 .moving(requested.replaced().orElse(""));
     }
 
@@ -120,7 +120,8 @@ final class MemberTemplates {
                                         .isPresent()
                                 && (persistent || mayShareNodes(template.schedule())))
                         || pod.filter(this::needsRemount).isPresent()
-                        || pod.filter(known -> requested.restarted().contains(known.uid())).isPresent()
+                        || pod.filter(known -> requested.restarted().contains(known.uid()))
+                                .isPresent()
                         || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))
                                 .isPresent());
     }

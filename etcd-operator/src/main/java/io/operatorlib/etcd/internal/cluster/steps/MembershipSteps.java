@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -11,6 +10,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Move;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;

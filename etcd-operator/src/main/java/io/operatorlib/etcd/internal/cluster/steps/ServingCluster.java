@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
-import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -13,6 +11,7 @@ import io.operatorlib.etcd.Move;
 import io.operatorlib.etcd.Planner;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.membership.LostMembers;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
@@ -25,6 +24,7 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
+import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -269,8 +269,9 @@ public final class ServingCluster {
 
     /** Tells whether a member's data differs from that of the others: then no healthy one is taken down. */
     private boolean isCorrupt() {
-        return corruption.applies() || membership.members().stream()
-                .anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
+        return corruption.applies()
+                || membership.members().stream()
+                        .anyMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT));
     }
 
     private String reportedErrors() {
@@ -285,7 +286,8 @@ public final class ServingCluster {
         for (var member : members) {
             var pod = inventory.pods().get(member.name());
             if (pod != null && !pod.terminating()) {
-                String role = member.state().voter() && !corruption.corrupt().isOutvoted(member.name()) ? Labels.VOTER : null;
+                String role =
+                        member.state().voter() && !corruption.corrupt().isOutvoted(member.name()) ? Labels.VOTER : null;
                 var joined = joined(member, pod);
                 plan = pod.annotations().entrySet().containsAll(joined.entrySet())
                         ? plan.label(pod.named(), Labels.ROLE, role)

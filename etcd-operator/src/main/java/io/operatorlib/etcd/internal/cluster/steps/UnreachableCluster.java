@@ -57,8 +57,8 @@ public final class UnreachableCluster {
         this.inventory = inventory;
         this.record = record;
         this.initialData = extensions.initialData();
-        var templates =
-                new MemberTemplates(seen, inventory, record, extensions.gates().of(seen, inventory, record), extensions.requested());
+        var templates = new MemberTemplates(
+                seen, inventory, record, extensions.gates().of(seen, inventory, record), extensions.requested());
         this.target = templates.targetOfPods();
         this.rollout = templates.rolloutOfPods(target);
         this.survivors = seen.externalState(Survivors.class).known().orElse(Survivors.NONE);
@@ -107,15 +107,15 @@ public final class UnreachableCluster {
         var plan = before;
         for (var pod : inventory.pods().values()) {
             var has = inventory.template(pod.name(), record);
-            var wants = target.template().storedIn(has.storage()); // another storage needs a new member, and so a quorum
+            var wants =
+                    target.template().storedIn(has.storage()); // another storage needs a new member, and so a quorum
             var change = target.isActive() ? MemberChange.between(has, wants) : MemberChange.NONE;
             boolean stuck = !pod.terminating() && !pod.gated() && pod.trouble().isPresent();
             if (!stuck || change == MemberChange.NONE) {
                 continue;
             }
             if (inventory.keptOnVolume(pod.name())) {
-                plan = MemberPatches.recreation(inventory, wants, pod.name())
-                        .add(plan);
+                plan = MemberPatches.recreation(inventory, wants, pod.name()).add(plan);
             } else if (change == MemberChange.IMAGE) {
                 plan = MemberPatches.image(seen, inventory, wants, pod.name(), /* serves= */ false)
                         .add(plan);

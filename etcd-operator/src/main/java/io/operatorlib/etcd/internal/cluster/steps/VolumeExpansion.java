@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import java.util.stream.Stream;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
 import io.operatorlib.Condition;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Expands the volumes of members in place. Every other change of the storage replaces members, which is a rollout.
@@ -42,8 +42,8 @@ public final class VolumeExpansion {
     private static final String CONDITION = "VolumesExpanded";
 
     /** The operator changes nothing, or a member is about to be changed. */
-    private static final Set<Reason> NOT_NOW = EnumSet.of(
-            Reason.PAUSED, Reason.CHANGING, Reason.LEARNER_STARTING, Reason.ROLLING_OUT, Reason.RESTORING);
+    private static final Set<Reason> NOT_NOW =
+            EnumSet.of(Reason.PAUSED, Reason.CHANGING, Reason.LEARNER_STARTING, Reason.ROLLING_OUT, Reason.RESTORING);
 
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
@@ -62,7 +62,8 @@ public final class VolumeExpansion {
                 .filter(BootstrapRecord::hasFormed)
                 .map(record -> new VolumeExpansion(seen, inventory, record))
                 .map(volumes -> next.withPlan(next.plan().and(volumes.plan(next)))
-                        .withMessage(next.message() + (next.reason() == Reason.LEARNER_STARTING ? volumes.unbound() : "")))
+                        .withMessage(
+                                next.message() + (next.reason() == Reason.LEARNER_STARTING ? volumes.unbound() : "")))
                 .orElse(next);
     }
 
@@ -108,7 +109,8 @@ public final class VolumeExpansion {
     /** The members whose claims have to grow. Kubernetes expands only those that are bound. */
     private List<String> tooSmall() {
         return inventory.claims().keySet().stream()
-                .filter(name -> inventory.keptOnVolume(name) && capacity(claim(name)).isPresent())
+                .filter(name ->
+                        inventory.keptOnVolume(name) && capacity(claim(name)).isPresent())
                 .filter(name -> StorageSizes.grows(
                         inventory.templateOnVolume(name, record).persistent(), inventory.declaredVolumes()))
                 .toList();

@@ -1,13 +1,12 @@
 package io.operatorlib.etcd.internal.cluster.rollout;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.operatorlib.etcd.Storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.operatorlib.etcd.EtcdOptions;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Storage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout.Unit;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,8 @@ final class RolloutTest {
     }
 
     /** The rollout of these members to this target, with volumes or without. */
-    private static Rollout rollout(List<Unit> units, RolloutTarget target, boolean persistent, Optional<Integer> minor) {
+    private static Rollout rollout(
+            List<Unit> units, RolloutTarget target, boolean persistent, Optional<Integer> minor) {
         if (!persistent) {
             return new Rollout(units, target, minor);
         }
@@ -85,7 +86,12 @@ final class RolloutTest {
                                 unit.temporary()))
                         .toList(),
                 new RolloutTarget(
-                        onVolume(target.template()), target.state(), "", target.path(), target.downgrade(), target.peerUrls()),
+                        onVolume(target.template()),
+                        target.state(),
+                        "",
+                        target.path(),
+                        target.downgrade(),
+                        target.peerUrls()),
                 minor);
     }
 

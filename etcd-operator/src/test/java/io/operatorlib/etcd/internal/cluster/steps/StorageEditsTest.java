@@ -1,17 +1,17 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import io.operatorlib.etcd.internal.maintenance.Databases;
-import io.operatorlib.etcd.Etcd;
-import java.util.List;
-import io.operatorlib.etcd.EtcdException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,8 @@ final class StorageEditsTest {
     private static void request(ClusterFixture cluster, String size) {
         cluster.claims
                 .values()
-                .forEach(claim -> claim.getSpec().getResources().setRequests(Map.of("storage", Quantity.fromString(size))));
+                .forEach(claim ->
+                        claim.getSpec().getResources().setRequests(Map.of("storage", Quantity.fromString(size))));
     }
 
     @ParameterizedTest

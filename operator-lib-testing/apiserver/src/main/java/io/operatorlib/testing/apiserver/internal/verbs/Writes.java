@@ -1,7 +1,5 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
-import io.operatorlib.testing.apiserver.internal.builtin.ClaimResize;
-import java.util.Optional;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.Call;
@@ -10,6 +8,7 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.builtin.ClaimResize;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
 import io.operatorlib.testing.apiserver.internal.store.ChangeListener;
 import io.operatorlib.testing.apiserver.internal.store.Store;
@@ -17,6 +16,7 @@ import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -191,7 +191,11 @@ final class Writes {
         };
         refuse(kind, before, metadataTwice(causes));
         if (kind.resource().equals("persistentvolumeclaims")) {
-            ClaimResize.check(next, before, name -> Optional.ofNullable(store.get("storageclasses.storage.k8s.io", name)).map(Stored::json));
+            ClaimResize.check(
+                    next,
+                    before,
+                    name -> Optional.ofNullable(store.get("storageclasses.storage.k8s.io", name))
+                            .map(Stored::json));
         }
         admission.check(next, before);
         return next;

@@ -29,6 +29,7 @@ public final class ManyClusters {
     private static final String ACCOUNT = "system:serviceaccount:etcd-operator:etcd-operator";
     private static final KindRef CLUSTERS = new KindRef("etcd.database.coreos.com", "v1", "EtcdCluster", "etcdclusters", true);
     private static final KindRef BACKUPS = new KindRef("etcd.database.coreos.com", "v1", "EtcdBackup", "etcdbackups", true);
+    private static final int AT_ONCE = 10;
     private static final int BACKUPS_OF_EACH = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration LOOK = Duration.ofSeconds(1);
@@ -82,13 +83,16 @@ public final class ManyClusters {
         System.out.println(clusters + " clusters");
 
         Duration before = cpu(operator);
-        for (int i = 0; i < clusters; i++) {
-            admin.apply(EtcdAdmin.cluster("c" + i, 3, EtcdStandIns.VERSION));
+        for (int i = 1; i <= clusters; i++) {
+            admin.apply(EtcdAdmin.cluster("c" + (i - 1), 3, EtcdStandIns.VERSION));
+            int created = i;
+            if (i % AT_ONCE == 0 || i == clusters) {
+                await("the clusters are ready", () -> {
+                    admin.client().list(ListQuery.all(BuiltInKinds.of(V1Pod.class)), etcd::serve);
+                    return count(CLUSTERS, "True") == created;
+                });
+            }
         }
-        await("all clusters are ready", () -> {
-            admin.client().list(ListQuery.all(BuiltInKinds.of(V1Pod.class)), etcd::serve);
-            return count(CLUSTERS, "True") == clusters;
-        });
         print("CPU s to create them", cpu(operator).minus(before).toMillis() / 1e3);
         Thread.sleep(SETTLING.toMillis());
         rest(operator);

@@ -45,9 +45,9 @@ final class ContainerStarter {
         return volumes.stream().anyMatch(Volume.Files.class::isInstance);
     }
 
-    /** Brings the pod's hosts file up to date. */
+    /** Brings the pod's hosts file up to date. A simulated pod reads none, and each file costs a look at all pods and Services. */
     void refreshHosts(Pod pod) {
-        if (prepared) {
+        if (prepared && !pod.allContainers().allMatch(this::simulated)) {
             List<HostEntry> now = node.names().apply(pod);
             if (!now.equals(hosts)) {
                 node.runtime().hosts(pod.uid(), now);

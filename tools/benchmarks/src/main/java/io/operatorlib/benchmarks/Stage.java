@@ -20,6 +20,8 @@ import java.util.function.BooleanSupplier;
 final class Stage implements AutoCloseable {
     static final KindRef PAGES = KindRef.of(Ours.PAGE);
 
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
     final Sim sim = Sim.seeded(1);
     final ApiServer server = ApiServer.create(sim.scheduler());
     final KubeClient user = new KubeClient(server.as(Caller.ADMIN));
@@ -69,7 +71,13 @@ final class Stage implements AutoCloseable {
     }
 
     void await(BooleanSupplier reached) {
-        sim.eventually(Duration.ofHours(1), "the work is done", reached);
+        // Sim.eventually would look only after a write
+        for (int seconds = 0; !reached.getAsBoolean(); seconds++) {
+            if (seconds == PATIENCE.toSeconds()) {
+                throw new IllegalStateException("the work is not done after " + PATIENCE);
+            }
+            sim.pass(Duration.ofSeconds(1));
+        }
         sim.pass(Duration.ofSeconds(10));
     }
 

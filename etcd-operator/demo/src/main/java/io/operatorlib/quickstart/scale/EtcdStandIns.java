@@ -37,7 +37,7 @@ final class EtcdStandIns implements AutoCloseable {
     /** Begins to answer for a pod, if it is a member's and has an address. */
     void serve(JsonObject pod) {
         String address = Json.text(pod, "status", "podIP");
-        String seeds = Json.text(pod, "metadata", "annotations", Annotations.JOIN_MEMBERS);
+        String seeds = Json.text(pod, "metadata", "annotations", Annotations.INITIAL_CLUSTER);
         if (address.isEmpty() || seeds.isEmpty() || !addresses.add(address)) {
             return;
         }
@@ -49,14 +49,9 @@ final class EtcdStandIns implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .substring(TOKEN.length());
-        List<Member> members = Stream.of(seeds.split(",", -1))
-                .map(seed -> seed.split("=", -1))
-                .map(seed -> Member.newBuilder()
-                        .setName(seed[0])
-                        .setID(MemberIds.member(seed[1], token))
-                        .addPeerURLs(seed[1])
-                        .addClientURLs(seed[1])
-                        .build())
+        String domain = Json.text(pod, "spec", "subdomain") + "." + Json.key(pod).namespace() + ".svc";
+        List<Member> members = Stream.of(seeds.split(" ", -1))
+                .map(name -> member(name, "http://" + name + "." + domain + ":" + EtcdCluster.PEER_PORT, token))
                 .toList();
         var header = ResponseHeader.newBuilder()
                 .setClusterId(MemberIds.cluster(members.stream().map(Member::getID).toList()))
@@ -69,6 +64,15 @@ final class EtcdStandIns implements AutoCloseable {
                 .requestHandler(request -> request.endHandler(end -> answer(request, header.build(), members)))
                 .listen(EtcdCluster.CLIENT_PORT, address)
                 .await();
+    }
+
+    private static Member member(String name, String peerUrl, String token) {
+        return Member.newBuilder()
+                .setName(name)
+                .setID(MemberIds.member(peerUrl, token))
+                .addPeerURLs(peerUrl)
+                .addClientURLs(peerUrl) // only shows that the member has started
+                .build();
     }
 
     private void answer(HttpServerRequest request, ResponseHeader header, List<Member> members) {

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.engine.shard;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -103,12 +104,20 @@ class ShardsTest {
                             })
                             .gauges(greeting -> List.of(Measure.of("greeting.known", true)))
                             .reconcile(seen -> reconcile(name, seen)));
-            running.put(name, operator.start(ports.environment().meterRegistry(meters.get(name))));
+            running.put(name, operator.start(ports.environment().meterRegistry(meters(name))));
         });
     }
 
     private SimProcess start(String name, Shard shard) {
         return start(name, operator -> operator.shard(shard));
+    }
+
+    private MeterRegistry meters(String process) {
+        return Objects.requireNonNull(meters.get(process));
+    }
+
+    private RunningOperator running(String process) {
+        return Objects.requireNonNull(running.get(process));
     }
 
     private void move(String greeting, String region) {
@@ -124,7 +133,7 @@ class ShardsTest {
     }
 
     private double waiting(String process) {
-        return meters.get(process).get("operatorlib.shard.waiting").gauge().value();
+        return meters(process).get("operatorlib.shard.waiting").gauge().value();
     }
 
     private void assertTakenOverBy(String shard) {
@@ -163,8 +172,8 @@ class ShardsTest {
 
         assertThat(writes).containsExactly("rest greetings", "east greetings");
         assertThat(world.maps()).isEqualTo(children);
-        assertThat(meters.get("rest").find("greeting.known").gauges()).isEmpty();
-        assertThat(meters.get("east").find("greeting.known").gauges()).hasSize(1);
+        assertThat(meters("rest").find("greeting.known").gauges()).isEmpty();
+        assertThat(meters("east").find("greeting.known").gauges()).hasSize(1);
         assertThat(world.items("/apis/coordination.k8s.io/v1/namespaces/default/leases"))
                 .extracting(lease -> Json.key(lease).name())
                 .containsExactly("greeter-east", "greeter-rest");
@@ -278,7 +287,7 @@ class ShardsTest {
         start("rest", REST);
         world.sim.pass(MINUTE);
         assertThat(reconciles).containsOnly("whole hello");
-        assertThat(running.get("rest").ready()).as("a rolling update goes on").isTrue();
+        assertThat(running("rest").ready()).as("a rolling update goes on").isTrue();
         whole.crash();
         assertTakenOverBy("rest");
     }
@@ -301,7 +310,7 @@ class ShardsTest {
     @Test
     void resourcesThatMoveTogetherShareTheListsAndNewOnesNeedNone() {
         startBoth();
-        var lists = meters.get("east").get("operatorlib.cache.lists").functionCounters().iterator().next();
+        var lists = meters("east").get("operatorlib.cache.lists").functionCounters().iterator().next();
         double before = lists.count();
         for (int i = 0; i < 30; i++) {
             world.greet("g" + i, "none");
@@ -321,8 +330,8 @@ class ShardsTest {
     void aFieldThatCannotBeSelectedIsNamed() {
         start("east", Shard.named("east").withFields("spec.text=a"));
         world.sim.pass(World.SOON);
-        assertThat(running.get("east").ready()).isFalse();
-        assertThat(running.get("east").problems()).anyMatch(problem -> problem.contains("not supported: spec.text"));
+        assertThat(running("east").ready()).isFalse();
+        assertThat(running("east").problems()).anyMatch(problem -> problem.contains("not supported: spec.text"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.operatorlib.benchmarks;
 
+import java.net.ServerSocket;
+import java.net.URI;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Operator;
@@ -39,7 +41,7 @@ public final class ManyResources {
         this.folder = folder;
     }
 
-    /** The operator of pages with leader election. It tells its progress by files, because its log is long. */
+    /** The operator of pages with leader election. It tells its progress by files. */
     public static final class Replica {
         private Replica() {}
 
@@ -55,7 +57,7 @@ public final class ManyResources {
                         }
                         return Ours.reconcile(seen);
                     }))
-                    .httpPort(0)
+                    .httpPort(Integer.getInteger("port", 0))
                     .run();
         }
     }
@@ -79,17 +81,18 @@ public final class ManyResources {
         System.out.println("| " + RESOURCES + " resources | first reconcile | all reconciled | writes | CPU | resident | peak |");
         System.out.println("|" + "---|".repeat(7));
         begin();
-        try (var first = start("first")) {
+        try (var first = start("first", 0)) {
             // a ConfigMap and a status for each
             report("first start", "first", first, Duration.ZERO, () -> server.writes().all() >= 2L * RESOURCES);
             first.end();
         }
         begin();
-        try (var second = start("second")) {
+        try (var second = start("second", 0)) {
             report("restart", "second", second, Duration.ZERO, () -> reached("second", "all"));
             requireNoWrites();
-            try (var standby = start("standby")) {
-                await(standby, () -> standby.log().contains("all caches have synced"));
+            int port = freePort();
+            try (var standby = start("standby", port)) {
+                await(standby, () -> ready(port));
                 Duration cpu = standby.cpu();
                 System.out.printf(
                         Locale.ROOT,
@@ -109,13 +112,29 @@ public final class ManyResources {
         before = server.writes();
     }
 
-    private OperatorProcess start(String name) throws IOException {
+    private OperatorProcess start(String name, int port) throws IOException {
         Path own = Files.createDirectory(folder.resolve(name));
         var options = new ArrayList<>(Work.OPTIONS);
         options.add("-Dresources=" + RESOURCES);
+        options.add("-Dport=" + port);
         options.add("-Dfolder=" + own);
         return new OperatorProcess(
                 Replica.class, options, Files.writeString(own.resolve("kubeconfig"), server.kubeconfig()), own);
+    }
+
+    private static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static boolean ready(int port) {
+        try {
+            URI.create("http://127.0.0.1:" + port + "/readyz").toURL().openStream().close();
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     private boolean reached(String name, String mark) {

@@ -1,7 +1,5 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.ImperativeReconciler;
-import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
@@ -14,7 +12,9 @@ import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
+import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
 import io.operatorlib.internal.webhook.AdmissionPhase;
@@ -197,8 +197,9 @@ abstract class OperatorParts {
             return null;
         }
         if (controllers().stream().anyMatch(controller -> controller.reconciler() instanceof ImperativeReconciler)) {
-            throw new IllegalStateException(name() + " cannot be a shard: a reconciler of client-java-extended would take a"
-                    + " resource that leaves for deleted. Divide it by .namespaces(...), or let the reconciler return a plan");
+            throw new IllegalStateException(
+                    name() + " cannot be a shard: a reconciler of client-java-extended would take a"
+                            + " resource that leaves for deleted. Divide it by .namespaces(...), or let the reconciler return a plan");
         }
         return shard.settings(by);
     }
@@ -216,6 +217,7 @@ abstract class OperatorParts {
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }
         }
-        return new EngineSettings(namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by), Observed::reads);
+        return new EngineSettings(
+                namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by), Observed::reads);
     }
 }

@@ -1,15 +1,15 @@
 package io.operatorlib.docs;
 
-import io.operatorlib.Shard;
-import java.util.Map;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Shard;
 import io.operatorlib.leader.Elector;
 import io.operatorlib.leader.FencingPolicy;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
+import java.util.Map;
 
 /** The code of the page on high availability. */
 final class TwoReplicas {

@@ -1,6 +1,5 @@
 package io.operatorlib.spring;
 
-import io.operatorlib.Shard;
 import io.kubernetes.client.openapi.ApiClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
@@ -8,6 +7,7 @@ import io.operatorlib.ControllerOptions;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;

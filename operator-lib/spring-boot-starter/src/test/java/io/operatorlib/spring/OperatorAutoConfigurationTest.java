@@ -153,7 +153,8 @@ class OperatorAutoConfigurationTest {
                 .run(context -> {
                     await(context.getBean(OperatorLifecycle.class)::ready);
                     var leases = ApiRequest.of(Method.GET, "/apis/coordination.k8s.io/v1/leases");
-                    assertThat(context.getBean(KubeApi.class).send(leases).text()).contains("\"name\":\"pages-east\"");
+                    assertThat(context.getBean(KubeApi.class).send(leases).text())
+                            .contains("\"name\":\"pages-east\"");
                 });
         pages.run(context -> assertThat(context).getFailure().hasMessageContaining("set operatorlib.shard together"));
     }

@@ -1,7 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.shard.Claims;
-import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.Controller;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
@@ -12,7 +10,9 @@ import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.engine.external.EventSources;
 import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -127,7 +127,8 @@ public final class Engine implements RunningOperator {
     /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */
     public Scheduler.Task once() {
         lead(Leadership.uncontested());
-        var task = context.threads.fork("operator", () -> begin(ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
+        var task = context.threads.fork(
+                "operator", () -> begin(ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
         starter = task;
         return task;
     }

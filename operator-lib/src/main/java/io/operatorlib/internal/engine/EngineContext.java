@@ -1,19 +1,16 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.shard.Releases;
-import io.operatorlib.internal.engine.shard.Claims;
-import io.operatorlib.internal.cache.Informer;
-import java.util.LinkedHashSet;
-import java.util.ArrayList;
-import java.util.Optional;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.engine.observe.CacheReadiness;
 import io.operatorlib.internal.engine.observe.Caches;
 import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.engine.shard.Claims;
+import io.operatorlib.internal.engine.shard.Releases;
 import io.operatorlib.internal.engine.write.EventRecorder;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.json.Codec;
@@ -24,9 +21,12 @@ import io.operatorlib.internal.leader.FencedKubeApi;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** What all controllers of an operator share. */
 final class EngineContext {
@@ -94,7 +94,8 @@ final class EngineContext {
 
     /** The resources of a kind that its controllers may see. */
     SelectedNamespaces visible(KindRef kind) {
-        return claims.map(each -> namespaces.without(key -> each.isArriving(kind, key))).orElse(namespaces);
+        return claims.map(each -> namespaces.without(key -> each.isArriving(kind, key)))
+                .orElse(namespaces);
     }
 
     /** All informers: those of the caches, and those of a shard's candidates. */

@@ -66,8 +66,13 @@ public final class Growth {
                 System.out.printf(
                         Locale.ROOT,
                         "| %s | %d | %d | %d | %.1f | %d | %d |%n",
-                        path.name(), path.size(), small.millis(), large.millis(),
-                        large.millis() / (double) small.millis(), small.requests(), large.requests());
+                        path.name(),
+                        path.size(),
+                        small.millis(),
+                        large.millis(),
+                        large.millis() / (double) small.millis(),
+                        small.requests(),
+                        large.requests());
             }
         }
     }
@@ -82,7 +87,8 @@ public final class Growth {
     private static Controller<PageSpec, PageStatus> pages() {
         return Controller.of(Ours.PAGE)
                 .owns(V1ConfigMap.class)
-                .reconcile(seen -> Plan.of(new PageStatus("v1")).apply(new V1ConfigMap().metadata(seen.childMeta("page"))));
+                .reconcile(seen ->
+                        Plan.of(new PageStatus("v1")).apply(new V1ConfigMap().metadata(seen.childMeta("page"))));
     }
 
     private static Controller<PageSpec, PageStatus> childless() {
@@ -104,8 +110,8 @@ public final class Growth {
     private static void lagging(Stage stage, int size) {
         stage.pages("default", size);
         stage.begin();
-        var process = stage.start(
-                operator(childless().reconcile(seen -> Plan.of(new PageStatus("v1")).requeueAfter(Duration.ofSeconds(8)))));
+        var process = stage.start(operator(
+                childless().reconcile(seen -> Plan.of(new PageStatus("v1")).requeueAfter(Duration.ofSeconds(8)))));
         stage.sim.eventually(Duration.ofMinutes(1), "it has begun", () -> stage.requests() > 2);
         var frozen = new ApiFault.FreezeWatches();
         process.begin(frozen);
@@ -118,7 +124,8 @@ public final class Growth {
         converge(stage, 1, pages().reconcile(seen -> {
             var plan = Plan.of(new PageStatus("v1"));
             for (int i = 0; i < size; i++) {
-                plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta("c" + i)).data(Map.of("a", "b")));
+                plan = plan.apply(
+                        new V1ConfigMap().metadata(seen.childMeta("c" + i)).data(Map.of("a", "b")));
             }
             return plan;
         }));
@@ -163,7 +170,10 @@ public final class Growth {
     }
 
     private static void events(Stage stage, int size) {
-        converge(stage, size, childless().reconcile(seen -> Plan.of(new PageStatus("v1")).event("Seen", "it was seen")));
+        converge(
+                stage,
+                size,
+                childless().reconcile(seen -> Plan.of(new PageStatus("v1")).event("Seen", "it was seen")));
     }
 
     private static void relists(Stage stage, int size) {
@@ -209,7 +219,8 @@ public final class Growth {
         stage.pages("default", size);
         var next = Kind.of(Work.GROUP, "v2", "Page", PageSpec.class, PageStatus.class);
         stage.begin();
-        stage.start(Operator.named("ours").crd(Crd.hub(next).spoke(CrdVersion.of(Ours.PAGE)).adoptExisting()));
+        stage.start(Operator.named("ours")
+                .crd(Crd.hub(next).spoke(CrdVersion.of(Ours.PAGE)).adoptExisting()));
         stage.await(() -> stage.requests() > size);
     }
 

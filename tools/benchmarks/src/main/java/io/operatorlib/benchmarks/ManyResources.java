@@ -1,7 +1,5 @@
 package io.operatorlib.benchmarks;
 
-import java.net.ServerSocket;
-import java.net.URI;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Operator;
@@ -14,6 +12,8 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.cluster.process.Folders;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,13 +50,18 @@ public final class ManyResources {
             Path folder = Path.of(System.getProperty("folder", "."));
             Operator.named("ours")
                     .leaderElection(LeaderElection.lease("ours"))
-                    .controller(Controller.of(Ours.PAGE).owns(V1ConfigMap.class).workers(Work.WORKERS).reconcile(seen -> {
-                        long number = reconciles.incrementAndGet();
-                        if (number == 1 || number == RESOURCES) {
-                            boolean unused = folder.resolve(number == 1 ? "first" : "all").toFile().mkdir();
-                        }
-                        return Ours.reconcile(seen);
-                    }))
+                    .controller(Controller.of(Ours.PAGE)
+                            .owns(V1ConfigMap.class)
+                            .workers(Work.WORKERS)
+                            .reconcile(seen -> {
+                                long number = reconciles.incrementAndGet();
+                                if (number == 1 || number == RESOURCES) {
+                                    boolean unused = folder.resolve(number == 1 ? "first" : "all")
+                                            .toFile()
+                                            .mkdir();
+                                }
+                                return Ours.reconcile(seen);
+                            }))
                     .httpPort(Integer.getInteger("port", 0))
                     .run();
         }
@@ -78,12 +83,18 @@ public final class ManyResources {
     }
 
     private void run() throws Exception {
-        System.out.println("| " + RESOURCES + " resources | first reconcile | all reconciled | writes | CPU | resident | peak |");
+        System.out.println(
+                "| " + RESOURCES + " resources | first reconcile | all reconciled | writes | CPU | resident | peak |");
         System.out.println("|" + "---|".repeat(7));
         begin();
         try (var first = start("first", 0)) {
             // a ConfigMap and a status for each
-            report("first start", "first", first, Duration.ZERO, () -> server.writes().all() >= 2L * RESOURCES);
+            report(
+                    "first start",
+                    "first",
+                    first,
+                    Duration.ZERO,
+                    () -> server.writes().all() >= 2L * RESOURCES);
             first.end();
         }
         begin();
@@ -97,7 +108,9 @@ public final class ManyResources {
                 System.out.printf(
                         Locale.ROOT,
                         "| a standby fills its caches | | | | %.0f s | %d MiB | %d MiB |%n",
-                        cpu.toMillis() / 1e3, standby.residentMegabytes(), standby.peakMegabytes());
+                        cpu.toMillis() / 1e3,
+                        standby.residentMegabytes(),
+                        standby.peakMegabytes());
                 begin();
                 second.end();
                 report("hand-over", "standby", standby, cpu, () -> reached("standby", "all"));
@@ -130,7 +143,10 @@ public final class ManyResources {
 
     private static boolean ready(int port) {
         try {
-            URI.create("http://127.0.0.1:" + port + "/readyz").toURL().openStream().close();
+            URI.create("http://127.0.0.1:" + port + "/readyz")
+                    .toURL()
+                    .openStream()
+                    .close();
             return true;
         } catch (IOException notYet) {
             return false;
@@ -148,8 +164,13 @@ public final class ManyResources {
         System.out.printf(
                 Locale.ROOT,
                 "| %s | %.1f s | %.1f s | %d | %.0f s | %d MiB | %d MiB |%n",
-                phase, first, all, server.writes().since(before).all(), process.cpu().minus(cpu).toMillis() / 1e3,
-                process.residentMegabytes(), process.peakMegabytes());
+                phase,
+                first,
+                all,
+                server.writes().since(before).all(),
+                process.cpu().minus(cpu).toMillis() / 1e3,
+                process.residentMegabytes(),
+                process.peakMegabytes());
     }
 
     /** Returns the seconds since the phase began. */
@@ -165,7 +186,8 @@ public final class ManyResources {
 
     private void requireNoWrites() {
         if (server.writes().since(before).all() > 0) {
-            throw new IllegalStateException("converged resources were written: " + server.writes().since(before));
+            throw new IllegalStateException(
+                    "converged resources were written: " + server.writes().since(before));
         }
     }
 }

@@ -33,7 +33,9 @@ final class Stage implements AutoCloseable {
     private int processes;
 
     Stage() {
-        post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", Crd.hub(Ours.PAGE).json());
+        post(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                Crd.hub(Ours.PAGE).json());
         server.observe(request -> {
             if (request.caller().equals("operator") && !request.resource().equals("leases")) {
                 requests.incrementAndGet();

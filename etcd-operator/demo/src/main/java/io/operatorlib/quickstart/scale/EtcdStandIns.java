@@ -49,12 +49,14 @@ final class EtcdStandIns implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .substring(TOKEN.length());
-        String domain = Json.text(pod, "spec", "subdomain") + "." + Json.key(pod).namespace() + ".svc";
+        String domain =
+                Json.text(pod, "spec", "subdomain") + "." + Json.key(pod).namespace() + ".svc";
         List<Member> members = Stream.of(seeds.split(" ", -1))
                 .map(name -> member(name, "http://" + name + "." + domain + ":" + EtcdCluster.PEER_PORT, token))
                 .toList();
         var header = ResponseHeader.newBuilder()
-                .setClusterId(MemberIds.cluster(members.stream().map(Member::getID).toList()))
+                .setClusterId(
+                        MemberIds.cluster(members.stream().map(Member::getID).toList()))
                 .setRevision(1)
                 .setRaftTerm(2);
         members.stream()
@@ -83,7 +85,10 @@ final class EtcdStandIns implements AutoCloseable {
         }
         Message reply = switch (request.path()) {
             case "/etcdserverpb.Cluster/MemberList" ->
-                MemberListResponse.newBuilder().setHeader(header).addAllMembers(members).build();
+                MemberListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllMembers(members)
+                        .build();
             case "/etcdserverpb.Maintenance/Status" ->
                 StatusResponse.newBuilder()
                         .setHeader(header)
@@ -99,7 +104,10 @@ final class EtcdStandIns implements AutoCloseable {
         request.response()
                 .putHeader("content-type", "application/grpc")
                 .putTrailer("grpc-status", "0")
-                .end(Buffer.buffer().appendByte((byte) 0).appendInt(bytes.length).appendBytes(bytes));
+                .end(Buffer.buffer()
+                        .appendByte((byte) 0)
+                        .appendInt(bytes.length)
+                        .appendBytes(bytes));
     }
 
     long requests() {

@@ -27,8 +27,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class ManyClusters {
     private static final String ACCOUNT = "system:serviceaccount:etcd-operator:etcd-operator";
-    private static final KindRef CLUSTERS = new KindRef("etcd.database.coreos.com", "v1", "EtcdCluster", "etcdclusters", true);
-    private static final KindRef BACKUPS = new KindRef("etcd.database.coreos.com", "v1", "EtcdBackup", "etcdbackups", true);
+    private static final KindRef CLUSTERS =
+            new KindRef("etcd.database.coreos.com", "v1", "EtcdCluster", "etcdclusters", true);
+    private static final KindRef BACKUPS =
+            new KindRef("etcd.database.coreos.com", "v1", "EtcdBackup", "etcdbackups", true);
     private static final int AT_ONCE = 10;
     private static final int BACKUPS_OF_EACH = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -108,7 +110,9 @@ public final class ManyClusters {
         }
         await("all backups have a status", () -> count(BACKUPS, "") == BACKUPS_OF_EACH * clusters);
         Thread.sleep(SETTLING.toMillis());
-        print("CPU s to add three backup schedules to each", cpu(operator).minus(before).toMillis() / 1e3);
+        print(
+                "CPU s to add three backup schedules to each",
+                cpu(operator).minus(before).toMillis() / 1e3);
         print("peak resident MiB", status(operator, "VmHWM:") / 1024.0);
     }
 
@@ -135,9 +139,12 @@ public final class ManyClusters {
     /** The resources whose condition Ready begins with this status. */
     private long count(KindRef kind, String status) {
         var found = new AtomicLong();
-        admin.client().list(ListQuery.all(kind), resource -> EtcdAdmin.readiness(resource)
-                .filter(ready -> Json.text(ready, "status").startsWith(status))
-                .ifPresent(ready -> found.incrementAndGet()));
+        admin.client()
+                .list(
+                        ListQuery.all(kind),
+                        resource -> EtcdAdmin.readiness(resource)
+                                .filter(ready -> Json.text(ready, "status").startsWith(status))
+                                .ifPresent(ready -> found.incrementAndGet()));
         return found.get();
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import java.util.function.Predicate;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -82,8 +82,11 @@ public final class SelectedNamespaces {
 
     /** Tells whether a resource is in a selected namespace, or is cluster-scoped. */
     public boolean contain(ResourceKey key) {
-        return !hidden.test(key) && (selector == null
-                || key.namespace().isEmpty()
-                || caches.of(selector).get(new ResourceKey("", key.namespace())).isPresent());
+        return !hidden.test(key)
+                && (selector == null
+                        || key.namespace().isEmpty()
+                        || caches.of(selector)
+                                .get(new ResourceKey("", key.namespace()))
+                                .isPresent());
     }
 }

@@ -83,11 +83,15 @@ public record ResourceSelector(List<Requirement> labels, List<Requirement> field
         Matcher in = IN.matcher(term);
         Requirement requirement;
         if (exists.matches()) {
-            requirement = new Requirement(exists.group(2), List.of(), !exists.group(1).isEmpty());
+            requirement =
+                    new Requirement(exists.group(2), List.of(), !exists.group(1).isEmpty());
         } else if (equals.matches()) {
             requirement = equality(equals);
         } else if (in.matches()) {
-            var values = Stream.of(in.group(3).split(",", -1)).map(String::strip).distinct().toList();
+            var values = Stream.of(in.group(3).split(",", -1))
+                    .map(String::strip)
+                    .distinct()
+                    .toList();
             requirement = new Requirement(in.group(1), values, in.group(2).equals("notin"));
         } else {
             throw invalid("label", text, "\"" + term + "\" is none of a=b, a!=b, a in (b,c), a notin (b,c), a, !a");
@@ -110,7 +114,8 @@ public record ResourceSelector(List<Requirement> labels, List<Requirement> field
     }
 
     private static Requirement equality(Matcher equals) {
-        return new Requirement(equals.group(1), List.of(equals.group(3)), equals.group(2).equals("!="));
+        return new Requirement(
+                equals.group(1), List.of(equals.group(3)), equals.group(2).equals("!="));
     }
 
     private static IllegalArgumentException invalid(String what, String text, String why) {

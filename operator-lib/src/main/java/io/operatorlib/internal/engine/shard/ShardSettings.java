@@ -1,12 +1,12 @@
 package io.operatorlib.internal.engine.shard;
 
-import io.operatorlib.internal.kube.Names;
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.kube.Names;
 import io.operatorlib.leader.LeaderElection;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,8 @@ public record ShardSettings(String name, ResourceSelector selector, LeaderElecti
 
     public ShardSettings {
         Names.requireObject("a shard's Lease", unsharded.name() + "-" + name);
-        Names.requireObject("the domain of a shard's label, which begins with the Lease's name", unsharded.name() + DOMAIN);
+        Names.requireObject(
+                "the domain of a shard's label, which begins with the Lease's name", unsharded.name() + DOMAIN);
     }
 
     /** The election among the replicas of this shard. */
@@ -66,7 +67,8 @@ public record ShardSettings(String name, ResourceSelector selector, LeaderElecti
         return shard.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ResourceKey(
-                        namespace.isEmpty() ? unshardedLease().namespace() : namespace, unsharded.name() + "-" + shard));
+                        namespace.isEmpty() ? unshardedLease().namespace() : namespace,
+                        unsharded.name() + "-" + shard));
     }
 
     /** Tells whether a resource may have been reconciled before. {@code kubectl replace} removes the label, not the status. */

@@ -45,31 +45,37 @@ class GrowthTest {
             this.children = children;
             IntStream.range(0, resources).forEach(i -> world.greet("g" + i, "a"));
             world.server.observe(request -> {
-                if (request.caller().equals("greeter") && !request.resource().equals("leases") && !request.resource().endsWith("reviews")) {
+                if (request.caller().equals("greeter")
+                        && !request.resource().equals("leases")
+                        && !request.resource().endsWith("reviews")) {
                     requests.add(request);
                 }
             });
         }
 
         SimProcess start(String name) {
-            return world.sim.process(name, () -> world.server.as(Caller.user("greeter", Caller.MASTERS)), ports -> Operator.named("greeter")
-                    .leaderElection(LeaderElection.lease("greeter"))
-                    .controller(Controller.of(World.GREETING)
-                            .owns(V1ConfigMap.class)
-                            .polls(Boolean.class, MINUTE, seen -> {
-                                parallelPolls.accumulateAndGet(polling.incrementAndGet(), Math::max);
-                                ports.scheduler().sleep(Duration.ofMillis(100));
-                                return polling.decrementAndGet() >= 0;
-                            })
-                            .reconcile(seen -> {
-                                reconciles.incrementAndGet();
-                                var plan = Plan.of(new GreetingStatus(children)).event("Seen", "it was seen");
-                                for (int i = 0; i < children; i++) {
-                                    plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta("c" + i)));
-                                }
-                                return plan;
-                            }))
-                    .start(ports.environment()));
+            return world.sim.process(
+                    name,
+                    () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
+                    ports -> Operator.named("greeter")
+                            .leaderElection(LeaderElection.lease("greeter"))
+                            .controller(Controller.of(World.GREETING)
+                                    .owns(V1ConfigMap.class)
+                                    .polls(Boolean.class, MINUTE, seen -> {
+                                        parallelPolls.accumulateAndGet(polling.incrementAndGet(), Math::max);
+                                        ports.scheduler().sleep(Duration.ofMillis(100));
+                                        return polling.decrementAndGet() >= 0;
+                                    })
+                                    .reconcile(seen -> {
+                                        reconciles.incrementAndGet();
+                                        var plan = Plan.of(new GreetingStatus(children))
+                                                .event("Seen", "it was seen");
+                                        for (int i = 0; i < children; i++) {
+                                            plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta("c" + i)));
+                                        }
+                                        return plan;
+                                    }))
+                            .start(ports.environment()));
         }
 
         /** The cost of the next minute. Only writes that change something count as such. */
@@ -104,7 +110,9 @@ class GrowthTest {
                 Cost handOver = run.minute();
                 assertThat(handOver.writes()).isZero();
                 assertThat(handOver.reconciles()).isBetween(resources, 2 * resources);
-                assertThat(handOver.reads()).as("each Event is found to exist").isLessThanOrEqualTo(resources + start.reads());
+                assertThat(handOver.reads())
+                        .as("each Event is found to exist")
+                        .isLessThanOrEqualTo(resources + start.reads());
             }
         }
         assertThat(costs.get(1).reads()).isEqualTo(costs.get(0).reads());
@@ -138,7 +146,8 @@ class GrowthTest {
             }
             var kind = BuiltInKinds.of(V1ConfigMap.class);
             var client = new KubeClient(world.sim.client(world.server.as(Caller.ADMIN)));
-            var caches = new Caches(client, world.sim.scheduler(), named ? names : List.of(), new SimpleMeterRegistry());
+            var caches =
+                    new Caches(client, world.sim.scheduler(), named ? names : List.of(), new SimpleMeterRegistry());
             caches.follow(kind, change -> {});
             caches.start();
             world.sim.pass(Duration.ofSeconds(1));

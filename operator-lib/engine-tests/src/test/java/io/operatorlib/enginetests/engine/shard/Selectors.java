@@ -20,9 +20,21 @@ import java.util.stream.Stream;
 final class Selectors {
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
     private static final List<String> LABELS = List.of(
-            "%s", "!%s", "! %s", "%s=x", "%s == y", "%s!=x", "%s=", "%s!=", "%s in (x)", "%s in(x, y)", "%s notin (y,x)",
-            " %s notin ( x ) ", "%s in (x,)");
-    private static final List<String> FIELDS = List.of("metadata.name=m1", "metadata.name==m2", "metadata.name!=m3", "metadata.name!=");
+            "%s",
+            "!%s",
+            "! %s",
+            "%s=x",
+            "%s == y",
+            "%s!=x",
+            "%s=",
+            "%s!=",
+            "%s in (x)",
+            "%s in(x, y)",
+            "%s notin (y,x)",
+            " %s notin ( x ) ",
+            "%s in (x,)");
+    private static final List<String> FIELDS =
+            List.of("metadata.name=m1", "metadata.name==m2", "metadata.name!=m3", "metadata.name!=");
 
     private Selectors() {}
 
@@ -34,7 +46,8 @@ final class Selectors {
         }
         for (int seed = 0; seed < seeds; seed++) {
             var random = new Random(seed * 7_919L);
-            String labels = Stream.generate(() -> pick(LABELS, random).replace("%s", pick(List.of("a", "b.io/c"), random)))
+            String labels = Stream.generate(() ->
+                            pick(LABELS, random).replace("%s", pick(List.of("a", "b.io/c"), random)))
                     .limit(1 + random.nextInt(2))
                     .collect(Collectors.joining(","));
             String fields = pick(FIELDS, random);

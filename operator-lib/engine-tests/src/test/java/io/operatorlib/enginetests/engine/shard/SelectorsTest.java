@@ -20,9 +20,26 @@ class SelectorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "a,", "a in ()", "a in (b", "a in b", "a IN (b)", "a=b c", "a=*", "a>1", "!a=b", "=b", "a/b/c"})
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                "a,",
+                "a in ()",
+                "a in (b",
+                "a in b",
+                "a IN (b)",
+                "a=b c",
+                "a=*",
+                "a>1",
+                "!a=b",
+                "=b",
+                "a/b/c"
+            })
     void whatIsNoLabelSelectorIsRefusedAtOnce(String text) {
-        assertThatIllegalArgumentException().isThrownBy(() -> Shard.named("a").withLabels(text)).withMessageContaining(text);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Shard.named("a").withLabels(text))
+                .withMessageContaining(text);
     }
 
     @ParameterizedTest

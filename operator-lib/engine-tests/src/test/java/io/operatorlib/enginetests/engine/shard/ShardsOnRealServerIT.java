@@ -52,7 +52,9 @@ class ShardsOnRealServerIT {
                 .controller(Controller.of(SHOP).owns(V1ConfigMap.class).reconcile(seen -> {
                     var plan = Plan.of(new ShopStatus(name));
                     var child = seen.childMeta(Long.toHexString(seen.nonce())).putLabelsItem("of", "shop");
-                    return seen.owned(V1ConfigMap.class).isEmpty() ? plan.create(new V1ConfigMap().metadata(child)) : plan;
+                    return seen.owned(V1ConfigMap.class).isEmpty()
+                            ? plan.create(new V1ConfigMap().metadata(child))
+                            : plan;
                 }))
                 .start(OperatorEnvironment.of(api, scheduler)));
     }
@@ -80,7 +82,11 @@ class ShardsOnRealServerIT {
                 start(server.api(), "world", "tier notin (gold, silver)", "spec.region!=eu");
                 start(server.api(), "paying", "tier in (gold, silver)", "metadata.namespace=default");
                 await(() -> running.stream().allMatch(RunningOperator::ready));
-                client.create(SHOPS, "default", Json.parse("{'metadata':{'name':'corner'},'spec':{'region':'eu'}}".replace('\'', '"')), "user");
+                client.create(
+                        SHOPS,
+                        "default",
+                        Json.parse("{'metadata':{'name':'corner'},'spec':{'region':'eu'}}".replace('\'', '"')),
+                        "user");
                 var children = childrenWith(client, "eu");
                 assertThat(children).hasSize(1);
 

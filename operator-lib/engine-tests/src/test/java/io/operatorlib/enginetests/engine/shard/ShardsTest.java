@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.engine.shard;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -82,7 +82,9 @@ class ShardsTest {
             return plan;
         }
         plan = open.orElse(true) ? plan : plan.run(new Account(true));
-        return pages > 0 ? plan : plan.create(new V1ConfigMap().metadata(seen.childMeta(Long.toHexString(seen.nonce()))));
+        return pages > 0
+                ? plan
+                : plan.create(new V1ConfigMap().metadata(seen.childMeta(Long.toHexString(seen.nonce()))));
     }
 
     private SimProcess start(String name, UnaryOperator<Operator> settings) {
@@ -92,7 +94,10 @@ class ShardsTest {
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)
                             .finalizer(FINALIZER)
-                            .polls(Boolean.class, MINUTE, seen -> accounts.contains(seen.meta().name()))
+                            .polls(
+                                    Boolean.class,
+                                    MINUTE,
+                                    seen -> accounts.contains(seen.meta().name()))
                             .handles(Account.class, (action, seen, context) -> {
                                 ports.scheduler().sleep(actionTime);
                                 Duration unused = context.remainingTime();
@@ -191,7 +196,8 @@ class ShardsTest {
         assertThat(accounts).containsExactly("hello");
 
         start("east", EAST);
-        world.sim.eventually(World.SOON, "it is gone", () -> world.greeting("hello").isEmpty());
+        world.sim.eventually(
+                World.SOON, "it is gone", () -> world.greeting("hello").isEmpty());
         assertThat(accounts).isEmpty();
     }
 
@@ -301,16 +307,22 @@ class ShardsTest {
                 .shard(REST)
                 .controller(Controller.of(World.GREETING)
                         .watches(World.GREETING, (greeting, other) -> true)
-                        .reconcile(seen -> Plan.of(new GreetingStatus(seen.watched(World.GREETING).size())))));
+                        .reconcile(seen -> Plan.of(
+                                new GreetingStatus(seen.watched(World.GREETING).size())))));
         world.settle("hello");
-        assertThat(Json.number(0, world.greeting("hello").orElseThrow(), "status", "pages")).isEqualTo(2);
+        assertThat(Json.number(0, world.greeting("hello").orElseThrow(), "status", "pages"))
+                .isEqualTo(2);
         assertThat(world.greeting("far").orElseThrow().has("status")).isFalse();
     }
 
     @Test
     void resourcesThatMoveTogetherShareTheListsAndNewOnesNeedNone() {
         startBoth();
-        var lists = meters("east").get("operatorlib.cache.lists").functionCounters().iterator().next();
+        var lists = meters("east")
+                .get("operatorlib.cache.lists")
+                .functionCounters()
+                .iterator()
+                .next();
         double before = lists.count();
         for (int i = 0; i < 30; i++) {
             world.greet("g" + i, "none");
@@ -344,7 +356,8 @@ class ShardsTest {
     }
 
     private static Operator idle() {
-        return Operator.named("greeter").controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
+        return Operator.named("greeter")
+                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
     }
 
     @Test
@@ -406,7 +419,8 @@ class ShardsTest {
 
         assertThat(accounts).containsExactlyInAnyOrderElementsOf(names);
         assertThat(world.maps())
-                .extracting(map -> Json.text(Json.objects(map, "metadata", "ownerReferences").get(0), "name"))
+                .extracting(map -> Json.text(
+                        Json.objects(map, "metadata", "ownerReferences").get(0), "name"))
                 .containsExactlyInAnyOrderElementsOf(names);
         for (String name : names) {
             String region = Json.text(world.greeting(name).orElseThrow(), "metadata", "labels", "region");

@@ -1,0 +1,155 @@
+package io.operatorlib.quickstart.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.yaml.YamlReader;
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.ObjectStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import testsupport.Checkout;
+import testsupport.Programs;
+
+/**
+ * A process of a real Prometheus with the shipped configuration and rules. Debian builds it without the discovery of pods, so
+ * this class lists the pods once, and passes them with the labels that the discovery would set.
+ */
+final class Prometheus implements AutoCloseable {
+    static final Path FILES = Checkout.file("etcd-operator/deploy/chart/monitoring");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Process process;
+    private final String address;
+
+    Prometheus(KubeClient cluster, Path folder) throws IOException {
+        var config = read("prometheus.yaml");
+        config.add("global", Json.parse("{scrape_interval: '1s', evaluation_interval: '1s'}"));
+        config.add(
+                "rule_files",
+                Json.array(Json.list(config, "rule_files").stream()
+                        .map(file -> FILES.resolve(file.getAsString()).toString())
+                        .toList()));
+        for (var job : Json.objects(config, "scrape_configs")) {
+            job.add("static_configs", new Gson().toJsonTree(discover(cluster, job)));
+            job.remove("kubernetes_sd_configs");
+        }
+        int port = freePort();
+        address = "127.0.0.1:" + port;
+        Path log = folder.resolve("prometheus.log");
+        process = new ProcessBuilder(
+                        Programs.prometheus().toString(),
+                        "--config.file=" + Files.writeString(folder.resolve("prometheus.json"), config.toString()),
+                        "--storage.tsdb.path=" + folder.resolve("samples"),
+                        "--web.listen-address=" + address)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Await.until(
+                "Prometheus is ready",
+                () -> !process.isAlive()
+                        || (ObjectStore.listens("127.0.0.1", port)
+                                && get("/-/ready").statusCode() == 200));
+        assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+    }
+
+    static JsonObject read(String file) throws IOException {
+        return YamlReader.STRICT.objects(Files.readString(FILES.resolve(file))).get(0);
+    }
+
+    /** One target for each port of each selected pod. */
+    private static List<Map<String, ?>> discover(KubeClient cluster, JsonObject job) {
+        var discovery = Json.objects(job, "kubernetes_sd_configs").get(0);
+        var pods = ListQuery.all(BuiltInKinds.of(V1Pod.class))
+                .labelled(Json.text(Json.objects(discovery, "selectors").get(0), "label"));
+        var namespaces = Json.list(discovery, "namespaces", "names");
+        var targets = new ArrayList<Map<String, ?>>();
+        cluster.list(namespaces.isEmpty() ? pods : pods.in(namespaces.get(0).getAsString()), pod -> {
+            for (var port : Json.objects(Json.objects(pod, "spec", "containers").get(0), "ports")) {
+                var labels = new TreeMap<>(Map.of(
+                        "__meta_kubernetes_namespace", Json.text(pod, "metadata", "namespace"),
+                        "__meta_kubernetes_pod_name", Json.text(pod, "metadata", "name"),
+                        "__meta_kubernetes_pod_phase", Json.text(pod, "status", "phase"),
+                        "__meta_kubernetes_pod_container_port_name", Json.text(port, "name")));
+                Json.object(pod, "metadata", "labels")
+                        .asMap()
+                        .forEach((key, value) -> labels.put(
+                                "__meta_kubernetes_pod_label_" + key.replaceAll("\\W", "_"), value.getAsString()));
+                String target = Json.text(pod, "status", "podIP") + ":" + Json.number(0, port, "containerPort");
+                targets.add(Map.of("targets", List.of(target), "labels", labels));
+            }
+        });
+        return targets;
+    }
+
+    private static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** The labels of the results of a query that are numbers. */
+    List<JsonObject> query(String expression) {
+        return Json.objects(api("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)), "result")
+                .stream()
+                .filter(result ->
+                        !((JsonArray) result.get("value")).get(1).getAsString().equals("NaN"))
+                .map(result -> Json.object(result, "metric"))
+                .toList();
+    }
+
+    /** The alert rules, with the result of their last evaluation. */
+    List<JsonObject> rules() {
+        return Json.objects(api("rules"), "groups").stream()
+                .flatMap(group -> Json.objects(group, "rules").stream())
+                .toList();
+    }
+
+    private JsonObject api(String path) {
+        var response = get("/api/v1/" + path);
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
+        return Json.object(Json.parse(response.body()), "data");
+    }
+
+    private HttpResponse<String> get(String path) {
+        try {
+            return http.send(
+                    HttpRequest.newBuilder(URI.create("http://" + address + path))
+                            .timeout(Duration.ofMinutes(1))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while asking Prometheus", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -7,7 +7,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.engine.dryrun.DryRun;
-import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Tracing;

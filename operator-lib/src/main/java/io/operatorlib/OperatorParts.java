@@ -13,7 +13,7 @@ import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
-import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;

@@ -2,7 +2,7 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
-import io.operatorlib.internal.engine.observe.WatchSelector;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.Collections;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.kubernetes.client.informer.cache.Indexer;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.observe.CacheAccess;
+import io.operatorlib.internal.engine.caches.CacheAccess;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.kubernetes.client.extended.controller.reconciler.Request;
 import io.kubernetes.client.extended.controller.reconciler.Result;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.ImperativeReconciler;
-import io.operatorlib.internal.engine.observe.CacheAccess;
+import io.operatorlib.internal.engine.caches.CacheAccess;
 import java.util.Collection;
 import java.util.List;
 

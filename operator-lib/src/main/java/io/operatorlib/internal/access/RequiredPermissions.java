@@ -10,7 +10,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
-import io.operatorlib.internal.engine.observe.WatchSelector;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.leader.LeaderElection;
 import java.util.LinkedHashMap;

@@ -15,7 +15,7 @@ import io.operatorlib.internal.engine.monitor.LoopLog;
 import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
-import io.operatorlib.internal.engine.observe.CacheAccess;
+import io.operatorlib.internal.engine.caches.CacheAccess;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;

@@ -9,7 +9,7 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.engine.external.EventSources;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *   <li>No observation is older than a write of a former leader or process: each cache is filled by a list that began after
  *       this process had become the leader, and external state is polled only from then on.
  *   <li>While the API server does not answer or a cache does not sync, the engine retries, and {@link #ready()} is
- *       false. {@link io.operatorlib.internal.engine.observe.CacheReadiness} has the exception: forbidden namespaces.
+ *       false. {@link io.operatorlib.internal.engine.caches.CacheReadiness} has the exception: forbidden namespaces.
  *   <li>While a CRD lacks fields that it had, or is missing, {@link #ready()} is false unless the operator can restore it.
  *   <li>{@link #stop} returns shortly after its time limit. Reconciles that have not ended by then are interrupted.
  *       Even if they ignore that, nothing is written after {@code stop} has returned.

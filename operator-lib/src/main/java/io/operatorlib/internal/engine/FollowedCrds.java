@@ -3,7 +3,7 @@ package io.operatorlib.internal.engine;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdFollower;
 import io.operatorlib.internal.cache.Informer;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;

@@ -4,7 +4,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.observe.CacheAccess;
+import io.operatorlib.internal.engine.caches.CacheAccess;
 import java.time.Duration;
 
 /**

@@ -12,7 +12,7 @@ import io.operatorlib.benchmarks.Ours.PageSpec;
 import io.operatorlib.benchmarks.Ours.PageStatus;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.internal.engine.observe.SelectedNamespaces;
+import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;

@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -100,7 +103,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     public OptionalInt named() {
         // a projection hides changes, such as those of a status, for each of which a watch of metadata would cost a
         // request
-        boolean hides = !ObjectReader.whole(selection) && !Outlines.isData(selection.type());
+        boolean hides = !WatchSelector.isWhole(selection) && !Outlines.isData(selection.type());
         return hides ? OptionalInt.empty() : OptionalInt.of(index.targets());
     }
 
@@ -164,7 +167,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
 
     // a change that the projection hides would give the same observations
     private boolean isHidden(StoredObject before, StoredObject after) {
-        return !ObjectReader.whole(selection)
+        return !WatchSelector.isWhole(selection)
                 && Stream.of(before, after).allMatch(version -> version.hasContent() && !version.broken())
                 && before.text().equals(after.text());
     }

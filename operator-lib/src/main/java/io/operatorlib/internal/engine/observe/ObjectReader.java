@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Kind;
@@ -40,7 +41,7 @@ record ObjectReader(Codec codec) {
      */
     <C extends KubernetesObject, V> V object(Selection<C, V> selection, StoredObject stored) {
         try {
-            return whole(selection)
+            return WatchSelector.isWhole(selection)
                     ? selection.seenAs().cast(ObjectCodec.decode(codec, selection, stored.text()))
                     : shared(stored, selection.seenAs(), () -> codec.decode(selection.seenAs(), stored.text()));
         } catch (CodecException e) {
@@ -63,13 +64,10 @@ record ObjectReader(Codec codec) {
 
     /** What the cache keeps of each selected object. */
     <C extends KubernetesObject, V> Projection projection(Selection<C, V> selection) {
-        return whole(selection)
+        return WatchSelector.isWhole(selection)
                 ? Projection.whole()
                 : json -> codec.encode(Objects.requireNonNull(
                         selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
     }
 
-    static boolean whole(Selection<?, ?> selection) {
-        return selection.seenAs() == (Class<?>) selection.type();
-    }
 }

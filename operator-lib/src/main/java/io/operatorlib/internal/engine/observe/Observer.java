@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
@@ -176,7 +179,7 @@ public final class Observer<S, T> {
     }
 
     private static <C extends KubernetesObject> Optional<ObjectKind<C>> wholeKind(Selection<C, ?> selection) {
-        return selection.kind().filter(any -> ObjectReader.whole(selection));
+        return selection.kind().filter(any -> WatchSelector.isWhole(selection));
     }
 
     @SuppressWarnings("unchecked") // whole objects are seen as what they are

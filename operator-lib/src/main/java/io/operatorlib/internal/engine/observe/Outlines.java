@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -37,7 +38,7 @@ final class Outlines {
     }
 
     static boolean existFor(Selection<?, ?> selection) {
-        return ObjectReader.whole(selection) && isData(selection.type());
+        return WatchSelector.isWhole(selection) && isData(selection.type());
     }
 
     static boolean isData(Class<?> type) {

@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.caches.Contents;
+import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Resource;

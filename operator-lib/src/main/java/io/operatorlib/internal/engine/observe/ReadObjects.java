@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.Interest;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.Kind;
 import io.operatorlib.Resource;
 import io.operatorlib.internal.cache.StoredObject;

@@ -1,5 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.caches.Contents;
+import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
@@ -79,7 +83,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         if (answers != null) {
             return answers.interest();
         }
-        return ObjectReader.whole(selection()) ? this::mapsToSome : Interest.ALL;
+        return WatchSelector.isWhole(selection()) ? this::mapsToSome : Interest.ALL;
     }
 
     private boolean mapsToSome(JsonObject json) {

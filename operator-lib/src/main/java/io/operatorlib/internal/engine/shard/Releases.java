@@ -4,7 +4,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;

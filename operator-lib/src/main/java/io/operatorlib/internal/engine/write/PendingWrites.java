@@ -3,7 +3,7 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;

@@ -13,7 +13,7 @@ import io.operatorlib.ObjectKind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
-import io.operatorlib.internal.engine.observe.WatchSelector;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;

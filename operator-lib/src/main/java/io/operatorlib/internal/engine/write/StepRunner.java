@@ -17,7 +17,7 @@ import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;

@@ -11,7 +11,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
-import io.operatorlib.internal.engine.observe.Caches;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.leader.LeaderElection;

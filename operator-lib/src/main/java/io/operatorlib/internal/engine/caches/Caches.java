@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.caches;
 
 import com.google.gson.JsonObject;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -224,7 +224,7 @@ public final class Caches {
      * An informer of the metadata of a kind in a namespace, for which nothing waits. The caller {@linkplain #start(Informer) starts}
      * it.
      */
-    Informer metadata(KindRef kind, String scope, ChangeHandler handler) {
+    public Informer metadata(KindRef kind, String scope, ChangeHandler handler) {
         var informer = new Informer(client, scheduler, ListQuery.all(kind).in(scope), List.of(handler));
         informer.store().configure(Retention.METADATA, List.of());
         informer.dispensable();
@@ -232,12 +232,12 @@ public final class Caches {
     }
 
     /** The namespace in which an object is watched: empty for all. */
-    String scope(ResourceKey key) {
+    public String scope(ResourceKey key) {
         return namespaces.isEmpty() ? "" : key.namespace();
     }
 
     /** Starts a further informer, which stops with the others. */
-    void start(Informer informer) {
+    public void start(Informer informer) {
         further.removeIf(each -> each.health().forbidden());
         further.add(informer);
         informer.start();
@@ -285,14 +285,13 @@ public final class Caches {
         }
 
         /** Null if the content of all objects is kept. */
-        @Nullable
-        Contents contents(ResourceKey key) {
+        public @Nullable Contents contents(ResourceKey key) {
             List<Informer> covering = covering(key.namespace());
             return covering.isEmpty() ? null : contents.get(covering.get(0));
         }
 
         /** Drops the content of an object, unless a reader needs that of all. */
-        void release(ResourceKey key) {
+        public void release(ResourceKey key) {
             Contents requested = contents(key);
             if (requested != null) {
                 requested.release(key);

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.caches;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Limits.</b> One entry for each requested object, until the object changes or is {@linkplain #release released}.
  */
-final class Contents implements ChangeHandler {
+public final class Contents implements ChangeHandler {
     private final KubeClient client;
     private final Informer informer;
     private final Map<ResourceKey, Reply> replies = new ConcurrentHashMap<>();
@@ -63,7 +63,7 @@ final class Contents implements ChangeHandler {
     }
 
     /** As {@link #of(StoredObject, Predicate)}, but empty where that would send a request. */
-    Optional<StoredObject> known(StoredObject stored) {
+    public Optional<StoredObject> known(StoredObject stored) {
         Reply reply = current(stored);
         return reply == null
                 ? Optional.of(stored).filter(StoredObject::hasContent)
@@ -71,7 +71,7 @@ final class Contents implements ChangeHandler {
     }
 
     /** Tells whether the content of a stored object has to be requested. */
-    boolean lacks(StoredObject stored) {
+    public boolean lacks(StoredObject stored) {
         return !stored.hasContent() && current(stored) == null;
     }
 
@@ -102,7 +102,7 @@ final class Contents implements ChangeHandler {
     }
 
     /** Lists all objects again, for a reader that lacks the content of many. Returns after the list, or after that time. */
-    void list(Duration atMost) throws InterruptedException {
+    public void list(Duration atMost) throws InterruptedException {
         long request = relist.get();
         if (informer.hasRelisted(request)) {
             request = informer.relist();

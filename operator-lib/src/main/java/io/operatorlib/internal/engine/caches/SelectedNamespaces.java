@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.caches;
 
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.ResourceKey;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.caches;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.cache.Informer;

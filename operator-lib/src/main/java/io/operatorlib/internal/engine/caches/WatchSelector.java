@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.caches;
 
 import org.jspecify.annotations.Nullable;
 import com.google.gson.JsonElement;
@@ -57,12 +57,17 @@ public record WatchSelector(
         return new WatchSelector(kind, Collections.emptySortedMap(), Collections.emptySortedMap(), JsonObject.class);
     }
 
+    /** Tells whether reconcilers see the selected objects whole, and not a projection. */
+    public static boolean isWhole(Selection<?, ?> selection) {
+        return selection.seenAs() == (Class<?>) selection.type();
+    }
+
     public static WatchSelector of(Selection<?, ?> selection) {
         return new WatchSelector(
                 KindRef.of(selection),
                 selection.labels(),
                 selection.fields(),
-                ObjectReader.whole(selection) ? JsonObject.class : selection.seenAs());
+                isWhole(selection) ? JsonObject.class : selection.seenAs());
     }
 
     /**

@@ -60,7 +60,9 @@ public final class ControllerOptions {
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
         return new ControllerOptions(
-                kind, new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.afterOwnWrites()), accesses);
+                kind,
+                new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.afterOwnWrites()),
+                accesses);
     }
 
     /**
@@ -69,7 +71,8 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites()), accesses);
+        return new ControllerOptions(
+                kind, new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites()), accesses);
     }
 
     /**

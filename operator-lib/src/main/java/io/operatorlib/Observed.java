@@ -1,9 +1,9 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.observe.ReadParts;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Instant;
 import java.util.HashSet;

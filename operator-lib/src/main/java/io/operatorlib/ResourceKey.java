@@ -1,7 +1,7 @@
 package io.operatorlib;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What names an object among those of its kind.
@@ -16,7 +16,8 @@ public record ResourceKey(String namespace, String name) implements Comparable<R
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 
-    // The generated methods are chains of method handles, which only the optimizing compiler makes fast. Keys are looked up
+    // The generated methods are chains of method handles, which only the optimizing compiler makes fast. Keys are
+    // looked up
     // dozens of times in each reconcile.
     @Override
     public boolean equals(@Nullable Object other) {

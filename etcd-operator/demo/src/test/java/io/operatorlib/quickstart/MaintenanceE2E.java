@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart;
 
-import io.etcd.jetcd.options.GetOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -10,6 +9,7 @@ import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.CompactOption;
 import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,10 @@ class MaintenanceE2E {
     @Test
     void aFragmentedDatabaseShrinksUnderAWriter() throws InterruptedException {
         long size = Long.getLong(SIZE, 24) * MIB;
-        var db = new Database("fragmented", shared.etcdVersion(), ", maintenance: {defragmentation: {automatic: false, minimumGain: 5Mi}}");
+        var db = new Database(
+                "fragmented",
+                shared.etcdVersion(),
+                ", maintenance: {defragmentation: {automatic: false, minimumGain: 5Mi}}");
         try (var writer = LoadWriter.paced("load/", db::endpoints)) {
             Duration byHand = Duration.ZERO;
             if (Long.getLong(SIZE) != null) {
@@ -64,7 +67,8 @@ class MaintenanceE2E {
             long began = System.nanoTime();
             db.admin.edit("db", "{\"maintenance\":{\"defragmentation\":{\"automatic\":true}}}");
             db.await("Ready", "Defragmenting");
-            Await.until("the status shows a smaller database", () -> db.reported("sizeBytes") < size * 2 / 3, db::status);
+            Await.until(
+                    "the status shows a smaller database", () -> db.reported("sizeBytes") < size * 2 / 3, db::status);
             db.await("Ready", "AllServing");
             var gap = writer.longestGap().length();
             System.out.printf(
@@ -121,9 +125,10 @@ class MaintenanceE2E {
 
         Database(String namespace, String version, String more) {
             admin = shared.namespace(namespace);
-            admin.apply("{apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: db}, spec: {size: 3,"
-                    + " storage: {persistent: {size: 8Gi}}, version: "
-                    + version + more + "}}");
+            admin.apply(
+                    "{apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: db}, spec: {size: 3,"
+                            + " storage: {persistent: {size: 8Gi}}, version: "
+                            + version + more + "}}");
             await("Ready", "AllServing");
         }
 
@@ -172,7 +177,10 @@ class MaintenanceE2E {
         }
 
         long largest() {
-            return endpoints().stream().mapToLong(url -> statusOf(url).getDbSize()).max().orElseThrow();
+            return endpoints().stream()
+                    .mapToLong(url -> statusOf(url).getDbSize())
+                    .max()
+                    .orElseThrow();
         }
 
         /** Writes until etcd refuses. */
@@ -205,27 +213,40 @@ class MaintenanceE2E {
                         var puts = IntStream.range(100, 228)
                                 .mapToObj(i -> Op.put(bytes(prefix + i), value, PutOption.DEFAULT))
                                 .toArray(Op[]::new);
-                        Await.until("written", () -> keys.txn()
-                                .Then(puts)
-                                .commit()
-                                .handle((done, failure) -> failure == null)
-                                .join());
+                        Await.until(
+                                "written",
+                                () -> keys.txn()
+                                        .Then(puts)
+                                        .commit()
+                                        .handle((done, failure) -> failure == null)
+                                        .join());
                     }
                 }
-                long revision = keys.delete(bytes("gone/"), DeleteOption.builder().isPrefix(true).build())
+                long revision = keys.delete(
+                                bytes("gone/"),
+                                DeleteOption.builder().isPrefix(true).build())
                         .join()
                         .getHeader()
                         .getRevision();
-                keys.compact(revision, CompactOption.builder().withCompactPhysical(true).build()).join();
+                keys.compact(
+                                revision,
+                                CompactOption.builder()
+                                        .withCompactPhysical(true)
+                                        .build())
+                        .join();
             }
-            Await.until("all members have free space", () -> endpoints().stream()
-                    .map(this::statusOf)
-                    .allMatch(status -> status.getDbSize() >= size && status.getDbSizeInUse() < size * 2 / 3));
+            Await.until(
+                    "all members have free space",
+                    () -> endpoints().stream()
+                            .map(this::statusOf)
+                            .allMatch(status -> status.getDbSize() >= size && status.getDbSizeInUse() < size * 2 / 3));
         }
 
         /** The followers first, and then the leader, after it has handed over. */
         void defragmentByHand() {
-            var urls = endpoints().stream().sorted(Comparator.comparing(this::leads)).toList();
+            var urls = endpoints().stream()
+                    .sorted(Comparator.comparing(this::leads))
+                    .toList();
             for (String url : urls) {
                 if (leads(url)) {
                     long successor = statusOf(urls.get(0)).getHeader().getMemberId();

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.sim;
 
-import java.time.Instant;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.EtcdModel;
@@ -9,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +45,9 @@ final class RolloutChecks {
         boolean hasRestored = cluster.get(TestCluster.PODS + "/" + member)
                 .filter(found -> !Json.objects(found, "spec", "initContainers").isEmpty())
                 .isPresent();
-        return pod.isPresent() && claim.isPresent() && (!pod.equals(claim) || hasRestored || closesPeerPort(member) || isToRestart(member));
+        return pod.isPresent()
+                && claim.isPresent()
+                && (!pod.equals(claim) || hasRestored || closesPeerPort(member) || isToRestart(member));
     }
 
     /** Tells whether the pod of a member is older than a restart that the user has requested. */
@@ -55,7 +57,8 @@ final class RolloutChecks {
                 .filter(time -> !time.isEmpty())
                 .ifPresent(time -> restartAt = Instant.parse(time));
         return cluster.get(TestCluster.PODS + "/" + member)
-                .filter(pod -> !Instant.parse(Json.text(pod, "metadata", "creationTimestamp")).isAfter(restartAt))
+                .filter(pod -> !Instant.parse(Json.text(pod, "metadata", "creationTimestamp"))
+                        .isAfter(restartAt))
                 .isPresent();
     }
 

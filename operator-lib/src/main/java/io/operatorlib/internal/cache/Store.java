@@ -114,7 +114,8 @@ public final class Store {
     /** The objects of one namespace, ordered by key. */
     public List<StoredObject> in(String namespace) {
         synchronized (lock) {
-            return List.copyOf(objects.subMap(new ResourceKey(namespace, ""), new ResourceKey(namespace + "\0", "")).values());
+            return List.copyOf(objects.subMap(new ResourceKey(namespace, ""), new ResourceKey(namespace + "\0", ""))
+                    .values());
         }
     }
 

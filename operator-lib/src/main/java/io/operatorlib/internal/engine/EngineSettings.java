@@ -1,17 +1,17 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.shard.ShardSettings;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
-import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
+import io.operatorlib.Observed;
+import io.operatorlib.internal.engine.observe.ReadParts;
+import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.queue.Backoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of an engine that its controllers do not contain.

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.observe.ReadParts;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -15,6 +14,7 @@ import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.write.PlanExecutor;
@@ -110,8 +110,7 @@ final class KeyReconciler<S, T> {
             forget(key);
             return ReconcileResult.of(left.get());
         }
-        Optional<ReconcileResult> known =
-                settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer);
+        Optional<ReconcileResult> known = settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer);
         if (known.isPresent()) {
             state.repeatedWrites.confirmed(key);
             skipped.run();

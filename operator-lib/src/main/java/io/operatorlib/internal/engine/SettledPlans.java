@@ -1,16 +1,16 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
-import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.monitor.ResourceGauges;
+import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Fingerprint;
@@ -50,7 +50,8 @@ final class SettledPlans {
     }
 
     /** Keeps the result of an attempt, if its plan is settled. */
-    void executed(ReconcileAttempt attempt, Snapshot<?, ?> from, ReadParts reads, Plan<?> plan, ReconcileResult result) {
+    void executed(
+            ReconcileAttempt attempt, Snapshot<?, ?> from, ReadParts reads, Plan<?> plan, ReconcileResult result) {
         if (enabled
                 && result.end() instanceof End.Done done
                 && done.repeatAfter().isEmpty()
@@ -84,7 +85,8 @@ final class SettledPlans {
             return Optional.empty();
         }
         // after a re-list, the version of our status write can contain an edit that had no event of its own
-        return observer.selected(key).filter(now -> now.substance() == last.substance())
+        return observer.selected(key)
+                .filter(now -> now.substance() == last.substance())
                 .map(now -> new ReconcileResult(
                         last.result().end(),
                         Optional.of(at(last.meta(), now.resourceVersion())),

@@ -1,9 +1,5 @@
 package io.operatorlib.internal.kube;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.io.InputStream;
-import java.io.ByteArrayInputStream;
 import io.kubernetes.client.openapi.ApiClient;
 import io.operatorlib.internal.kube.config.ClusterDiscovery;
 import io.operatorlib.internal.kube.config.Connection;
@@ -12,7 +8,9 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,6 +28,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import okhttp3.Call;
 import okhttp3.CipherSuite;
 import okhttp3.ConnectionPool;

@@ -1,7 +1,7 @@
 package io.operatorlib.internal.kube;
 
-import org.jspecify.annotations.Nullable;
 import io.operatorlib.ResourceKey;
+import org.jspecify.annotations.Nullable;
 
 /** Identifies one object in the API by its kind, namespace and name. */
 public record ObjectRef(KindRef kind, ResourceKey key) {

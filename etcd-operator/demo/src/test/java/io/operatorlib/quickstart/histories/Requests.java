@@ -44,7 +44,8 @@ final class Requests {
         String member = member(choice);
         request(Map.of("replaceMember", member));
         require(
-                site.admin.healthyVoters("db").stream().noneMatch(voter -> voter.name().equals(member)),
+                site.admin.healthyVoters("db").stream()
+                        .noneMatch(voter -> voter.name().equals(member)),
                 "the named member is replaced");
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -9,6 +8,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.Objects;
@@ -41,7 +41,10 @@ public final class DatabaseReport {
 
     /** Tells whether the status shows a database that is nearly full, so that an alarm is likely. */
     public static boolean isNearlyFull(Observed<ClusterSpec, ClusterStatus> seen) {
-        return seen.status().map(ClusterStatus::database).filter(DatabaseReport::isNearlyFull).isPresent();
+        return seen.status()
+                .map(ClusterStatus::database)
+                .filter(DatabaseReport::isNearlyFull)
+                .isPresent();
     }
 
     private static boolean isNearlyFull(ClusterStatus.Database database) {
@@ -85,7 +88,8 @@ public final class DatabaseReport {
             return new ClusterStatus.Database(size, inUse, quota, alarms);
         }
         long largest = members.stream().mapToLong(Etcd.Database::size).max().orElseThrow();
-        long fullest = members.stream().mapToLong(Etcd.Database::sizeInUse).max().orElseThrow();
+        long fullest =
+                members.stream().mapToLong(Etcd.Database::sizeInUse).max().orElseThrow();
         long tolerance = Math.max(Space.MIB, largest / 100 * TOLERANCE_PERCENT);
         long shown = shown(largest, size, tolerance);
         return new ClusterStatus.Database(shown, Math.min(shown, shown(fullest, inUse, tolerance)), quota, alarms);
@@ -102,7 +106,8 @@ public final class DatabaseReport {
         }
         var known = database.get();
         if (known.alarms().contains(Alarms.Type.NOSPACE.name())) {
-            boolean told = plan.conditions().stream().anyMatch(condition -> condition.type().equals(CONDITION));
+            boolean told = plan.conditions().stream()
+                    .anyMatch(condition -> condition.type().equals(CONDITION));
             return (told ? plan : plan.condition(noSpace(NO_SPACE)))
                     .condition(Condition.of(available, false, NO_SPACE_REASON, NO_SPACE + ", and serves reads"))
                     .warningEvent(NO_SPACE_REASON, NO_SPACE + ": see the condition " + CONDITION);

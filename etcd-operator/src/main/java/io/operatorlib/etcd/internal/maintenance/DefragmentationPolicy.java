@@ -89,10 +89,13 @@ record DefragmentationPolicy(MaintenanceSpec.Defragmentation settings) {
         // yesterday's window may still be open
         for (var day = from.atZone(zone).toLocalDate().minusDays(1); true; day = day.plusDays(1)) {
             var opens = ZonedDateTime.of(day, start, zone).toInstant();
-            var closes = ZonedDateTime.of(end.isAfter(start) ? day : day.plusDays(1), end, zone).toInstant();
+            var closes = ZonedDateTime.of(end.isAfter(start) ? day : day.plusDays(1), end, zone)
+                    .toInstant();
             var first = opens.isAfter(from) ? opens : from;
             if (first.isBefore(closes)
-                    && (days.isEmpty() || days.contains(MaintenanceSpec.Day.valueOf(day.getDayOfWeek().name())))) {
+                    && (days.isEmpty()
+                            || days.contains(MaintenanceSpec.Day.valueOf(
+                                    day.getDayOfWeek().name())))) {
                 return first;
             }
         }

@@ -56,8 +56,7 @@ record DefragmentationRecord(
      * @param request the value of {@code defragmentAt} that it serves; empty if there is none
      * @param sent whether etcd is known to have got the request
      */
-    record Attempt(
-            String member, String process, long deadline, long size, long free, String request, boolean sent) {
+    record Attempt(String member, String process, long deadline, long size, long free, String request, boolean sent) {
         Attempt asSent() {
             return new Attempt(member, process, deadline, size, free, request, true);
         }

@@ -69,13 +69,16 @@ final class DefragmentationSteps {
         }
         boolean sameProcess = attempt.process().equals(process(attempt.member(), cluster.inventory()));
         if (!sameProcess || !goesOn(attempt, cluster.inventory())) {
-            return failed(attempt, sameProcess ? "it has not answered within the deadline" : "it was stopped meanwhile");
+            return failed(
+                    attempt, sameProcess ? "it has not answered within the deadline" : "it was stopped meanwhile");
         }
         boolean othersServe = cluster.voters().stream()
                 .allMatch(voter -> voter.state() == MemberState.VOTER_SERVING
                         || voter.name().equals(attempt.member()));
         boolean explained = othersServe
-                && (next.reason() == Reason.MEMBER_SILENT || next.reason() == Reason.NOT_OBSERVED || cluster.isAtRest());
+                && (next.reason() == Reason.MEMBER_SILENT
+                        || next.reason() == Reason.NOT_OBSERVED
+                        || cluster.isAtRest());
         var silent = silent(next, attempt, seen.now());
         return explained ? silent : next.withPlan(silent.plan());
     }
@@ -116,7 +119,8 @@ final class DefragmentationSteps {
 
     /** Why none of these members can be defragmented; empty if one can, as soon as the cluster is at rest. */
     Optional<String> whyNot(List<Space> due) {
-        if (!due.isEmpty() && due.stream().allMatch(space -> cluster.obstacle(space).isPresent())) {
+        if (!due.isEmpty()
+                && due.stream().allMatch(space -> cluster.obstacle(space).isPresent())) {
             return cluster.obstacle(due.get(0));
         }
         return pause().map(failure ->
@@ -140,7 +144,8 @@ final class DefragmentationSteps {
         if (!record.preparing()) {
             return defragmenting(next, stored(record.withPreparing(true)), what);
         }
-        if (!ClusterResources.isEnforced(seen, cluster.inventory(), cluster.voters().size())) {
+        if (!ClusterResources.isEnforced(
+                seen, cluster.inventory(), cluster.voters().size())) {
             return defragmenting(next, next.plan(), what);
         }
         var successor = cluster.voters().stream()
@@ -164,7 +169,10 @@ final class DefragmentationSteps {
         return next.withPlan(
                 pause.isEmpty()
                         ? plan
-                        : NextSteps.lookingAgain(plan, seen.now(), Instant.ofEpochSecond(pause.get().retryAt())));
+                        : NextSteps.lookingAgain(
+                                plan,
+                                seen.now(),
+                                Instant.ofEpochSecond(pause.get().retryAt())));
     }
 
     private Plan<ClusterStatus> begun(Space space, String request) {
@@ -179,7 +187,11 @@ final class DefragmentationSteps {
         var membership = cluster.membership();
         return stored(record.with(attempt))
                 .run(new MaintenanceAction.Defragment(
-                        membership.clusterId(), membership.ids(), space.member().id(), space.name(), attempt.deadline()))
+                        membership.clusterId(),
+                        membership.ids(),
+                        space.member().id(),
+                        space.name(),
+                        attempt.deadline()))
                 .patch(cluster.map(), record.with(attempt.asSent()).stored());
     }
 
@@ -188,6 +200,9 @@ final class DefragmentationSteps {
     }
 
     private static NextSteps defragmenting(NextSteps next, Plan<ClusterStatus> plan, String message) {
-        return next.withPlan(plan).withReason(Reason.DEFRAGMENTING).withMessage(message).withBlocked(false);
+        return next.withPlan(plan)
+                .withReason(Reason.DEFRAGMENTING)
+                .withMessage(message)
+                .withBlocked(false);
     }
 }

@@ -92,8 +92,7 @@ record MaintainedCluster(
 
     /** Tells whether the client Service leads to all members. During the alarm, old readiness probes fail. */
     boolean isReady() {
-        return hasNoSpace()
-                || names().stream().map(inventory.pods()::get).allMatch(pod -> pod != null && pod.ready());
+        return hasNoSpace() || names().stream().map(inventory.pods()::get).allMatch(pod -> pod != null && pod.ready());
     }
 
     /** The transfer of leadership to another member. */

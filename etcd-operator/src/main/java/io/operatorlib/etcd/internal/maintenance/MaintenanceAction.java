@@ -74,7 +74,8 @@ public sealed interface MaintenanceAction extends ExternalAction {
         private void handle(MaintenanceAction action, List<Etcd.Endpoint> endpoints, ActionContext context) {
             var fresh = etcd.observe(action.clusterId(), endpoints);
             must(
-                    fresh.members().stream().noneMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT)),
+                    fresh.members().stream()
+                            .noneMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT)),
                     action,
                     "the alarm CORRUPT is raised");
             if (action instanceof Defragment defragment) {
@@ -102,8 +103,8 @@ public sealed interface MaintenanceAction extends ExternalAction {
         }
 
         private static Etcd.Endpoint endpoint(Stream<Membership.Member> members, List<Etcd.Endpoint> endpoints) {
-            return members.flatMap(member ->
-                            endpoints.stream().filter(endpoint -> endpoint.peerUrl().equals(member.peerUrl())))
+            return members.flatMap(member -> endpoints.stream()
+                            .filter(endpoint -> endpoint.peerUrl().equals(member.peerUrl())))
                     .findFirst()
                     .orElseThrow(() -> new EtcdException(EtcdException.Reason.NO_ANSWER, "the member has no address"));
         }

@@ -44,7 +44,8 @@ public final class MaintenanceSteps {
                         .findFirst())
                 .or(() -> Optional.ofNullable(requests.moveLeaderTo())
                         .filter(any -> requests.moveLeaderAt() == null)
-                        .map(any -> Request.PATH + "moveLeaderTo has no effect alone: set moveLeaderAt to the present time"));
+                        .map(any -> Request.PATH
+                                + "moveLeaderTo has no effect alone: set moveLeaderAt to the present time"));
     }
 
     /** What the rollout has to do for maintenance. */
@@ -66,10 +67,11 @@ public final class MaintenanceSteps {
         var record = DefragmentationRecord.of(seen);
         var cluster = seen.externalState(Membership.class)
                 .known()
-                .filter(any -> !HANDS_OFF.contains(next.reason()) && !next.members().isEmpty())
+                .filter(any ->
+                        !HANDS_OFF.contains(next.reason()) && !next.members().isEmpty())
                 .filter(any -> next.record().filter(BootstrapRecord::hasFormed).isPresent())
-                .flatMap(known ->
-                        BootstrapRecord.find(seen).map(map -> new MaintainedCluster(seen, inventory, map, known, next)));
+                .flatMap(known -> BootstrapRecord.find(seen)
+                        .map(map -> new MaintainedCluster(seen, inventory, map, known, next)));
         if (cluster.filter(known -> record.isBusy() || known.hasNoSpace()).isPresent()
                 && seen.externalState(Databases.class) instanceof ExternalState.Unknown<Databases> unknown
                 && unknown.pending()) {
@@ -97,11 +99,15 @@ public final class MaintenanceSteps {
         if (attempt != null) {
             return duringAlarm(cluster, steps.following(attempt));
         }
-        var request = RequestRecord.of(cluster.seen()).open(Request.DEFRAGMENT, cluster.seen().spec());
+        var request = RequestRecord.of(cluster.seen())
+                .open(Request.DEFRAGMENT, cluster.seen().spec());
         var requested = request.map(open -> RequestSteps.toDefragment(cluster, open, record))
                 .orElse(List.of());
-        if (!requested.isEmpty() && cluster.isAtRest() && steps.whyNot(requested).isEmpty()) {
-            return duringAlarm(cluster, steps.toward(requested, request.orElseThrow().value(), "it is requested"));
+        if (!requested.isEmpty()
+                && cluster.isAtRest()
+                && steps.whyNot(requested).isEmpty()) {
+            return duringAlarm(
+                    cluster, steps.toward(requested, request.orElseThrow().value(), "it is requested"));
         }
         if (cluster.hasNoSpace()) {
             return new NoSpaceSteps(cluster, record, next).steps();

@@ -52,7 +52,8 @@ final class NoSpaceSteps {
                 + cluster.spaces().stream()
                         .max(Comparator.comparing(Space::size))
                         .map(space -> ": the database has " + Space.text(space.size()) + ", of which "
-                                + Space.text(space.inUse()) + " are in use, and the quota is " + Space.text(space.quota()))
+                                + Space.text(space.inUse()) + " are in use, and the quota is "
+                                + Space.text(space.quota()))
                         .orElse("")
                 + ". " + remedy;
         var told = steps.withPlan(steps.plan().condition(DatabaseReport.noSpace(message)));
@@ -85,16 +86,21 @@ final class NoSpaceSteps {
                 .anyMatch(space -> !space.wouldFit()
                         && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
         if (inVain) {
-            long revision = databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
+            long revision =
+                    databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
             return Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull())
                     ? compacted(full.get(0), revision)
-                    : blocked(idle(), "To delete all history and keep the present values, set"
-                            + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
-                            + DatabaseReport.compactionAdvice(seen.spec()));
+                    : blocked(
+                            idle(),
+                            "To delete all history and keep the present values, set"
+                                    + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
+                                    + DatabaseReport.compactionAdvice(seen.spec()));
         }
         if (!automatic) {
-            return blocked(idle(), "To free space, set " + DefragmentationPolicy.PATH + "automatic: true, or set "
-                    + Request.PATH + "defragmentAt to the present time");
+            return blocked(
+                    idle(),
+                    "To free space, set " + DefragmentationPolicy.PATH + "automatic: true, or set " + Request.PATH
+                            + "defragmentAt to the present time");
         }
         var steps = defragmentation.toward(full, "", "the alarm NOSPACE is raised");
         return defragmentation
@@ -115,7 +121,9 @@ final class NoSpaceSteps {
     /** The plan, after which nothing is remembered of an alarm. */
     static Plan<ClusterStatus> forgotten(
             Plan<ClusterStatus> plan, MaintainedCluster cluster, DefragmentationRecord record) {
-        return record.hasAlarm() ? plan.patch(cluster.map(), record.withCompacted(0).stored()) : plan;
+        return record.hasAlarm()
+                ? plan.patch(cluster.map(), record.withCompacted(0).stored())
+                : plan;
     }
 
     private NextSteps compacted(Space full, long revision) {

@@ -51,7 +51,9 @@ enum Request {
     /** Empty if there is no valid time. */
     Optional<Instant> time(ClusterSpec spec) {
         try {
-            return text(spec).filter(any -> this != REPLACE).map(text -> OffsetDateTime.parse(text).toInstant());
+            return text(spec)
+                    .filter(any -> this != REPLACE)
+                    .map(text -> OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeException e) {
             return Optional.empty();
         }

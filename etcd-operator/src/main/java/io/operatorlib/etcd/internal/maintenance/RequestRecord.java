@@ -40,7 +40,8 @@ record RequestRecord(Map<String, Accepted> accepted) {
     /** The request, if it has not ended and is still in the spec: removing it cancels the rest. */
     Optional<Accepted> open(Request request, ClusterSpec spec) {
         return last(request)
-                .filter(last -> !last.subjects().isEmpty() && request.value(spec).equals(Optional.of(last.value())));
+                .filter(last ->
+                        !last.subjects().isEmpty() && request.value(spec).equals(Optional.of(last.value())));
     }
 
     RequestRecord with(Request request, String value, List<String> subjects) {

@@ -1,11 +1,11 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
@@ -80,7 +80,9 @@ final class RequestSteps {
 
     private void cancelled(Request request) {
         var last = stored.last(request).filter(accepted -> !accepted.subjects().isEmpty());
-        if (cluster.isPresent() && last.isPresent() && stored.open(request, seen.spec()).isEmpty()) {
+        if (cluster.isPresent()
+                && last.isPresent()
+                && stored.open(request, seen.spec()).isEmpty()) {
             record = record.with(request, last.get().value(), List.of());
             plan = plan.event("RequestCancelled", name(request, last.get().value()) + " is no longer in the spec");
         }
@@ -97,7 +99,8 @@ final class RequestSteps {
             report(State.Completed, name + " has ended");
         } else if (time.filter(at -> !at.isAfter(created)).isPresent()) {
             report(State.Completed, name + " has no effect, because the EtcdCluster was created later");
-        } else if (time.isPresent() && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
+        } else if (time.isPresent()
+                && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
             report(State.Completed, name + " has no effect, because the last request was for " + last.orElseThrow());
         } else if (time.filter(seen.now()::isBefore).isPresent()) {
             plan = NextSteps.lookingAgain(plan, seen.now(), time.get());
@@ -123,7 +126,9 @@ final class RequestSteps {
         if (cluster.isPresent() && !last.equals(Optional.of(member))) {
             record = record.with(Request.REPLACE, member, List.of());
             plan = plan.warningEvent(
-                    "RequestIgnored", text + ". The members are " + String.join(", ", cluster.get().names()));
+                    "RequestIgnored",
+                    text + ". The members are "
+                            + String.join(", ", cluster.get().names()));
         }
     }
 
@@ -145,10 +150,11 @@ final class RequestSteps {
             case REPLACE -> List.of(value);
             case DEFRAGMENT -> known.names();
             case MOVE_LEADER -> List.of(known.leader().orElseThrow().name());
-            case RESTART -> known.inventory().pods().values().stream()
-                    .filter(pod -> !pod.madeAt().isAfter(Instant.parse(value)))
-                    .map(PodView::uid)
-                    .toList();
+            case RESTART ->
+                known.inventory().pods().values().stream()
+                        .filter(pod -> !pod.madeAt().isAfter(Instant.parse(value)))
+                        .map(PodView::uid)
+                        .toList();
         };
         record = record.with(request, value, subjects);
         plan = plan.event("RequestAccepted", name + (subjects.isEmpty() ? ": all pods are newer" : " is carried out"));
@@ -180,14 +186,16 @@ final class RequestSteps {
             return;
         }
         var obstacle = switch (request) {
-            case DEFRAGMENT -> new DefragmentationSteps(known, defragmentations, known.core())
-                    .whyNot(toDefragment(known, accepted, defragmentations))
-                    .map(why -> " waits: " + why);
+            case DEFRAGMENT ->
+                new DefragmentationSteps(known, defragmentations, known.core())
+                        .whyNot(toDefragment(known, accepted, defragmentations))
+                        .map(why -> " waits: " + why);
             case MOVE_LEADER -> noSuccessor(known);
-            case REPLACE, RESTART -> known.core()
-                    .target()
-                    .filter(target -> target.state() == RolloutTarget.State.REFUSED)
-                    .map(target -> " waits, because another edit is refused: see the condition SpecAccepted");
+            case REPLACE, RESTART ->
+                known.core()
+                        .target()
+                        .filter(target -> target.state() == RolloutTarget.State.REFUSED)
+                        .map(target -> " waits, because another edit is refused: see the condition SpecAccepted");
         };
         if (request == Request.MOVE_LEADER && obstacle.isEmpty() && mayMoveLeader()) {
             String to = Request.of(seen.spec()).moveLeaderTo();
@@ -204,14 +212,20 @@ final class RequestSteps {
         String to = Request.of(seen.spec()).moveLeaderTo();
         return switch (request) {
             case REPLACE -> !known.names().contains(accepted.value());
-            case RESTART -> known.inventory().pods().values().stream()
-                    .noneMatch(pod -> subjects.contains(pod.uid()) && known.names().contains(pod.name()));
-            case DEFRAGMENT -> known.names().stream()
-                    .filter(subjects::contains)
-                    .allMatch(member -> defragmentations.served(member).equals(accepted.value()));
-            case MOVE_LEADER -> known.leader()
-                    .filter(leader -> to == null ? !subjects.contains(leader.name()) : leader.name().equals(to))
-                    .isPresent();
+            case RESTART ->
+                known.inventory().pods().values().stream()
+                        .noneMatch(pod ->
+                                subjects.contains(pod.uid()) && known.names().contains(pod.name()));
+            case DEFRAGMENT ->
+                known.names().stream()
+                        .filter(subjects::contains)
+                        .allMatch(member -> defragmentations.served(member).equals(accepted.value()));
+            case MOVE_LEADER ->
+                known.leader()
+                        .filter(leader -> to == null
+                                ? !subjects.contains(leader.name())
+                                : leader.name().equals(to))
+                        .isPresent();
         };
     }
 

@@ -87,8 +87,11 @@ final class DefragmentationPolicyTest {
                 expected = expected.plus(Duration.ofHours(1));
             }
             var opens = LocalTime.of(start, 0);
-            var window = new MaintenanceSpec.Window(opens.toString(), opens.plusHours(hours).toString(), List.of(day), null);
-            assertThat(DefragmentationPolicy.firstIn(window, from)).as("%s from %s", window, from).isEqualTo(expected);
+            var window = new MaintenanceSpec.Window(
+                    opens.toString(), opens.plusHours(hours).toString(), List.of(day), null);
+            assertThat(DefragmentationPolicy.firstIn(window, from))
+                    .as("%s from %s", window, from)
+                    .isEqualTo(expected);
         }
     }
 

@@ -57,7 +57,8 @@ final class MaintenanceStepsTest {
                                     cluster.maps.get(0).getMetadata().putAnnotationsItem(key, value.getAsString()));
                 }
             }
-            var action = steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
+            var action =
+                    steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
             if (action.isPresent()) {
                 return action.get();
             }
@@ -66,7 +67,10 @@ final class MaintenanceStepsTest {
     }
 
     private static List<String> warnings(ClusterFixture cluster) {
-        return cluster.plan().events().stream().filter(Plan.Note::warning).map(Plan.Note::message).toList();
+        return cluster.plan().events().stream()
+                .filter(Plan.Note::warning)
+                .map(Plan.Note::message)
+                .toList();
     }
 
     @Test
@@ -97,12 +101,14 @@ final class MaintenanceStepsTest {
     void theProbeOfAnEarlierReleaseAllowsOnlyShortDefragmentations() {
         for (long inUse : List.of(100L, 1000L)) {
             var cluster = cluster("", 1900, inUse);
-            cluster.pods.values().forEach(pod -> pod.getSpec()
-                    .getContainers()
-                    .get(0)
-                    .getLivenessProbe()
-                    .getHttpGet()
-                    .setPath("/livez"));
+            cluster.pods
+                    .values()
+                    .forEach(pod -> pod.getSpec()
+                            .getContainers()
+                            .get(0)
+                            .getLivenessProbe()
+                            .getHttpGet()
+                            .setPath("/livez"));
             assertThat(action(cluster)).isEqualTo(inUse == 100 ? "Defragment[db-a]" : "");
             assertThat(warnings(cluster).toString().contains("restartAt")).isEqualTo(inUse != 100);
         }
@@ -124,11 +130,12 @@ final class MaintenanceStepsTest {
         assertThat(action(cluster)).isEmpty();
         assertThat(cluster.reason("Progressing")).isEqualTo("False MemberComplains");
         assertThat(cluster.message("Ready"))
-                .isEqualTo("etcd refuses writes with the alarm NOSPACE: the database has 16Mi, of which 16Mi are in use, and"
-                        + " the quota is 16Mi. To delete all history and keep the present values, set"
-                        + " spec.maintenance.compactWhenFull: true; or set spec.options.quotaBackendBytes: 32Mi. If no client"
-                        + " compacts the history, set spec.options.autoCompactionMode: periodic and"
-                        + " autoCompactionRetention: 1h");
+                .isEqualTo(
+                        "etcd refuses writes with the alarm NOSPACE: the database has 16Mi, of which 16Mi are in use, and"
+                                + " the quota is 16Mi. To delete all history and keep the present values, set"
+                                + " spec.maintenance.compactWhenFull: true; or set spec.options.quotaBackendBytes: 32Mi. If no client"
+                                + " compacts the history, set spec.options.autoCompactionMode: periodic and"
+                                + " autoCompactionRetention: 1h");
 
         cluster.edited(spec(SMALL + ",'maintenance':{'compactWhenFull':true}"));
         assertThat(action(cluster)).isEqualTo("Compact[to 7]");

@@ -47,7 +47,8 @@ public final class ModelDatabases {
     /** A client adds values, and overwrites others. That stops at the quota, and raises the alarm. */
     public void write(long newValues, long overwritten) {
         var members = model.running(process -> true);
-        long quota = members.stream().mapToLong(member -> member.flags.quota()).min().orElse(0);
+        long quota =
+                members.stream().mapToLong(member -> member.flags.quota()).min().orElse(0);
         if (alarm || members.isEmpty()) {
             return;
         }
@@ -132,7 +133,8 @@ public final class ModelDatabases {
                 .filter(other -> member.applied().votes(other.id()))
                 .count();
         if (served < voters) {
-            model.violation("I35: " + member + " was defragmented while " + served + " of " + voters + " members served");
+            model.violation(
+                    "I35: " + member + " was defragmented while " + served + " of " + voters + " members served");
         }
         if (voters > 1 && model.canRead(member) && model.leadsFor(member, UNNOTICED)) {
             model.violation("I35: " + member + " was defragmented while it was the leader");
@@ -155,7 +157,8 @@ public final class ModelDatabases {
     /** Deletes the history for the operator. */
     public void compact(long before) {
         if (before > revision) {
-            throw new EtcdException(EtcdException.Reason.REFUSED, "etcdserver: mvcc: required revision is a future revision");
+            throw new EtcdException(
+                    EtcdException.Reason.REFUSED, "etcdserver: mvcc: required revision is a future revision");
         }
         compactions += history > 0 ? 1 : 0;
         history = 0;

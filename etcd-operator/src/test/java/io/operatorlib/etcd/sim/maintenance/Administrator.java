@@ -20,7 +20,8 @@ record Administrator(Sim sim, TestCluster cluster) {
 
     /** A cluster that serves. Fault injection begins after that. */
     static Administrator of(Sim sim, int size, boolean volumes, String quota) {
-        var cluster = new TestCluster(sim, TestCluster.shippedRole()).withBudgets().withStorage();
+        var cluster =
+                new TestCluster(sim, TestCluster.shippedRole()).withBudgets().withStorage();
         cluster.editSpec("options", "{\"quotaBackendBytes\":\"" + quota + "\"}");
         if (volumes) {
             cluster.createOnVolumes(size);
@@ -89,7 +90,9 @@ record Administrator(Sim sim, TestCluster cluster) {
                 TestCluster.CONVERGED,
                 "no database has free space",
                 () -> !databases().hasAlarm()
-                        && members().stream().allMatch(member -> databases().size(member) == databases().inUse())
+                        && members().stream()
+                                .allMatch(member ->
+                                        databases().size(member) == databases().inUse())
                         && isAtRest());
     }
 
@@ -111,7 +114,9 @@ record Administrator(Sim sim, TestCluster cluster) {
 
     /** The UIDs of the pods. */
     Set<String> pods() {
-        return cluster.kubernetes().list(TestCluster.PODS).stream().map(Json::uid).collect(Collectors.toSet());
+        return cluster.kubernetes().list(TestCluster.PODS).stream()
+                .map(Json::uid)
+                .collect(Collectors.toSet());
     }
 
     /** The reasons of all Events. */

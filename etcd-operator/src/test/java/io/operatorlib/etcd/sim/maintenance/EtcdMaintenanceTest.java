@@ -62,8 +62,9 @@ class EtcdMaintenanceTest {
             String replaced = user.member(true);
             String heir = user.member(false);
             user.fragment(10, 10);
-            user.edit("{'requests':{'defragmentAt':'%1$s','restartAt':'%1$s','moveLeaderAt':'%1$s','moveLeaderTo':'%2$s','replaceMember':'%3$s'}}"
-                    .formatted(sim.scheduler().now(), heir, replaced));
+            user.edit(
+                    "{'requests':{'defragmentAt':'%1$s','restartAt':'%1$s','moveLeaderAt':'%1$s','moveLeaderTo':'%2$s','replaceMember':'%3$s'}}"
+                            .formatted(sim.scheduler().now(), heir, replaced));
             user.awaitRequests();
             assertThat(user.pods()).doesNotContainAnyElementsOf(pods);
             assertThat(user.cluster().state().listed()).hasSize(3).doesNotContain(replaced);
@@ -81,7 +82,8 @@ class EtcdMaintenanceTest {
     @ParameterizedTest
     @MethodSource("names")
     void aFaultAtAWriteChangesNothing(String name) {
-        System.out.println(CRASHES.run(name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));
+        System.out.println(CRASHES.run(
+                name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));
     }
 
     private static void play(int size, boolean volumes, String quota, Consumer<Administrator> story) {
@@ -144,7 +146,10 @@ class EtcdMaintenanceTest {
     @Test
     void aMemberThatIsToBeReplacedNeedNotAnswer() {
         play(3, true, "2Gi", user -> {
-            var broken = user.members().stream().filter(member -> !member.leads).findFirst().orElseThrow();
+            var broken = user.members().stream()
+                    .filter(member -> !member.leads)
+                    .findFirst()
+                    .orElseThrow();
             user.cluster().model().fails(broken.flags.name());
             user.cluster().model().kill(broken);
             user.request("replaceMember", broken.flags.name());
@@ -180,10 +185,14 @@ class EtcdMaintenanceTest {
             var manifest = user.resource();
             manifest.add("metadata", Json.parse("{\"name\":\"db\"}"));
             user.cluster().kubernetes().delete(Administrator.RESOURCE);
-            user.cluster().eventually(
-                    TestCluster.CONVERGED,
-                    "it is deleted",
-                    () -> user.cluster().kubernetes().get(Administrator.RESOURCE).isEmpty());
+            user.cluster()
+                    .eventually(
+                            TestCluster.CONVERGED,
+                            "it is deleted",
+                            () -> user.cluster()
+                                    .kubernetes()
+                                    .get(Administrator.RESOURCE)
+                                    .isEmpty());
             user.cluster().kubernetes().create(TestCluster.CLUSTERS, manifest.toString());
             user.awaitRequests();
             user.sim().pass(Duration.ofSeconds(30));
@@ -203,7 +212,8 @@ class EtcdMaintenanceTest {
             }
             user.databases().write(1200 * MIB, 0);
             user.sees("WithinQuota", "False NearlyFull");
-            assertThat(Json.number(0, user.resource(), "status", "database", "sizeBytes") / MIB).isEqualTo(1709);
+            assertThat(Json.number(0, user.resource(), "status", "database", "sizeBytes") / MIB)
+                    .isEqualTo(1709);
         });
     }
 
@@ -212,7 +222,9 @@ class EtcdMaintenanceTest {
     void maintenanceRecoversFromAllFaults() {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-maintained",
-                        sim -> new TestCluster(sim, TestCluster.shippedRole()).withBudgets().withStorage(),
+                        sim -> new TestCluster(sim, TestCluster.shippedRole())
+                                .withBudgets()
+                                .withStorage(),
                         TestCluster::kubernetes)
                 .setup((sim, cluster, choice) -> {
                     cluster.editSpec("options", "{\"quotaBackendBytes\":\"400Mi\"}");
@@ -224,18 +236,26 @@ class EtcdMaintenanceTest {
                     }
                 })
                 .destructiveEdit("free space", as(user -> user.fragment(20, 200)))
-                .destructiveEdit("history up to the quota", as(user -> user.databases().write(0, 400 * MIB)))
+                .destructiveEdit(
+                        "history up to the quota", as(user -> user.databases().write(0, 400 * MIB)))
                 .destructiveEdit("defragment", as(user -> user.request("defragmentAt")))
                 .destructiveEdit("restart", as(user -> user.request("restartAt")))
                 .destructiveEdit("move the leader", as(user -> user.request("moveLeaderAt")))
-                .destructiveEdit("replace", as(user -> user.cluster().state().listed().stream()
-                        .findFirst()
-                        .ifPresent(member -> user.request("replaceMember", member))))
-                .eventually("writes are accepted, and no request is left", cluster -> cluster.isComplete()
-                        && cluster.state().condition("Ready").contains("AllServing")
-                        && !cluster.model().databases().hasAlarm()
-                        && !cluster.state().condition("RequestsCompleted").startsWith("False"));
-        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 12)).faults(4).edits(4).over(Duration.ofMinutes(2));
+                .destructiveEdit(
+                        "replace",
+                        as(user -> user.cluster().state().listed().stream()
+                                .findFirst()
+                                .ifPresent(member -> user.request("replaceMember", member))))
+                .eventually(
+                        "writes are accepted, and no request is left",
+                        cluster -> cluster.isComplete()
+                                && cluster.state().condition("Ready").contains("AllServing")
+                                && !cluster.model().databases().hasAlarm()
+                                && !cluster.state()
+                                        .condition("RequestsCompleted")
+                                        .startsWith("False"));
+        var chaos =
+                Chaos.of(Samples.size(Chaos.SEEDS, 1, 12)).faults(4).edits(4).over(Duration.ofMinutes(2));
         System.out.println(chaos.play(EtcdFaults.ofProcesses(scenario)
                         .fault(EtcdFaults.aPodAndItsData())
                         .quietFor(Duration.ofSeconds(30)))

@@ -116,7 +116,9 @@ class SkippedReconcilesTest {
                 Observed::lastOutcome,
                 Observed::now,
                 Observed::nonce);
-        assertThat(readings).allSatisfy(reading -> assertThat(callsForOneEdit(true, reading)).isGreaterThan(1));
+        assertThat(readings)
+                .allSatisfy(
+                        reading -> assertThat(callsForOneEdit(true, reading)).isGreaterThan(1));
     }
 
     @Test

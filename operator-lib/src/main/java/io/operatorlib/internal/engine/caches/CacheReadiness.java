@@ -1,11 +1,11 @@
 package io.operatorlib.internal.engine.caches;
 
-import java.util.Set;
 import io.operatorlib.internal.cache.Informer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;

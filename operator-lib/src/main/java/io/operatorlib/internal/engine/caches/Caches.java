@@ -263,7 +263,8 @@ public final class Caches {
             this.contents = contents;
             this.selector = selector;
             this.informers = List.copyOf(informers);
-            this.byNamespace = informers.stream().collect(Collectors.groupingBy(informer -> informer.query().namespace()));
+            this.byNamespace = informers.stream()
+                    .collect(Collectors.groupingBy(informer -> informer.query().namespace()));
         }
 
         public WatchSelector selector() {
@@ -326,7 +327,8 @@ public final class Caches {
 
         /** Tells whether the API server serves the kind, as far as it is known for a resource. */
         public boolean served(ResourceKey resource) {
-            return near(resource).stream().noneMatch(informer -> informer.health().absent());
+            return near(resource).stream()
+                    .noneMatch(informer -> informer.health().absent());
         }
 
         /** Tells whether the namespace of this key is watched. */
@@ -342,7 +344,9 @@ public final class Caches {
 
         private List<Informer> covering(String namespace) {
             // an object without a namespace is of a cluster-scoped kind, whatever was assumed of it
-            return namespace.isEmpty() || byNamespace.containsKey("") ? informers : byNamespace.getOrDefault(namespace, List.of());
+            return namespace.isEmpty() || byNamespace.containsKey("")
+                    ? informers
+                    : byNamespace.getOrDefault(namespace, List.of());
         }
 
         /** The informer of a resource's namespace; all, if a selection names another one. */

@@ -1,13 +1,13 @@
 package io.operatorlib.internal.engine.monitor;
 
 import io.micrometer.core.instrument.Counter;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Counts the requests to the API server, with the metric name and the labels of client-go. */
 public final class MeteredKubeApi implements KubeApi {
@@ -53,10 +53,12 @@ public final class MeteredKubeApi implements KubeApi {
     }
 
     private void count(ApiRequest request, String code) {
-        counters.computeIfAbsent(request.method() + code, any -> counter(request, code)).increment();
+        counters.computeIfAbsent(request.method() + code, any -> counter(request, code))
+                .increment();
     }
 
     private Counter counter(ApiRequest request, String code) {
-        return meters.counter("rest.client.requests", "code", code, "method", request.method().name(), "host", HOST);
+        return meters.counter(
+                "rest.client.requests", "code", code, "method", request.method().name(), "host", HOST);
     }
 }

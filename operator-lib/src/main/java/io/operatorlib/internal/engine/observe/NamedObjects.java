@@ -1,8 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.caches.Interest;
-import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -12,6 +9,9 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.WatchSelector;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Kind;
@@ -8,6 +7,7 @@ import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.KindRef;
@@ -69,5 +69,4 @@ record ObjectReader(Codec codec) {
                 : json -> codec.encode(Objects.requireNonNull(
                         selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
     }
-
 }

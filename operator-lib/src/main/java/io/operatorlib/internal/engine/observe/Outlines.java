@@ -1,12 +1,12 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.WatchSelector;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Selection;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import java.util.AbstractMap;
 import java.util.Collections;

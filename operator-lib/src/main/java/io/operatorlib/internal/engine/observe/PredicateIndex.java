@@ -1,9 +1,5 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.caches.Interest;
-import io.operatorlib.internal.engine.caches.Contents;
-import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Resource;
@@ -11,6 +7,10 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.caches.Contents;
+import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;

@@ -1,12 +1,12 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.Caches;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.Scheduler;

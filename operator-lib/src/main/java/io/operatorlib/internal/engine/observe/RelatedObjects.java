@@ -1,12 +1,12 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.Interest;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.Interest;
 import java.util.List;
 import java.util.Set;
 

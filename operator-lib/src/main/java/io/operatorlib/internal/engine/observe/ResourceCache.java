@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.Kind;
 import io.operatorlib.Resource;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.List;
 import java.util.Optional;

@@ -151,7 +151,10 @@ final class UnstableObjects {
 
     /** Records that a plan would have the same objects as the one before. */
     synchronized void unchanged(ResourceKey resource) {
-        resources.getOrDefault(resource, Map.of()).keySet().forEach(write -> unchanged(resource, write.target(), write.part()));
+        resources
+                .getOrDefault(resource, Map.of())
+                .keySet()
+                .forEach(write -> unchanged(resource, write.target(), write.part()));
     }
 
     /** Records after which time the last plan wants the next one. */

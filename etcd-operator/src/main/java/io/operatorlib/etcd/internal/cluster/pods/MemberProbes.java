@@ -1,17 +1,17 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
-import io.kubernetes.client.openapi.models.V1Pod;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.List;
-import java.time.Duration;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1HTTPGetAction;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Probe;
 import io.kubernetes.client.openapi.models.V1TCPSocketAction;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The probes of a member's container.
@@ -73,7 +73,8 @@ final class MemberProbes {
                 .filter(container -> MemberPod.CONTAINER.equals(container.getName()))
                 .flatMap(container -> Stream.ofNullable(container.getLivenessProbe()))
                 .filter(probe -> probe.getTcpSocket() == null
-                        && (probe.getHttpGet() == null || !ANSWERS.equals(probe.getHttpGet().getPath())))
+                        && (probe.getHttpGet() == null
+                                || !ANSWERS.equals(probe.getHttpGet().getPath())))
                 .map(probe -> Duration.ofSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 1))
                         .multipliedBy(Objects.requireNonNullElse(probe.getFailureThreshold(), 1) - 1L))
                 .findFirst();

@@ -18,7 +18,8 @@ public record RequestedChanges(List<String> restarted, Optional<String> replaced
 
     /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
     List<Member> marked(List<Member> members) {
-        boolean removable = !busy && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
+        boolean removable = !busy
+                && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
         return members.stream()
                 .map(member -> removable
                                 && member.state() == MemberState.VOTER_SILENT

@@ -47,7 +47,7 @@ class SkippedReconcilesTest {
     }
 
     private static Plan<GreetingStatus> plan(Observed<GreetingSpec, GreetingStatus> seen, Set<Part> parts) {
-        String text = seen.spec().text();
+        String text = String.valueOf(seen.spec().text());
         var read = new ArrayList<Object>();
         for (Part part : parts) {
             read.add(
@@ -148,7 +148,7 @@ class SkippedReconcilesTest {
     /** The state after each round of edits, which come so close together that they meet the operator's writes. */
     private List<String> states(int seed, boolean skips) {
         var parts = EnumSet.allOf(Part.class);
-        parts.removeIf(part -> (seed >> part.ordinal() & 1) == 0);
+        parts.removeIf(part -> ((seed >> List.of(Part.values()).indexOf(part)) & 1) == 0);
         var random = new Random(seed * 1_000_003L);
         var states = new ArrayList<String>();
         try (var world = new World(seed)) {

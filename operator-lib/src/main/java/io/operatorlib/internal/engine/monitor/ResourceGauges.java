@@ -29,6 +29,7 @@ public final class ResourceGauges<S, T> {
     /** More than a dashboard shows. A thousand resources make 32,000 series, which one Prometheus server can scrape. */
     private static final int MOST = 32;
 
+    @SuppressWarnings("UnnecessaryLambda") // its identity tells that a controller has no gauges
     private static final Function<Object, List<Measure>> NONE = resource -> List.of();
 
     private final Function<Resource<S, T>, List<Measure>> measures;

@@ -52,10 +52,10 @@ final class ReadObjects {
     /** @param object null if it does not exist */
     private record Reply(@Nullable StoredObject object) {
         boolean is(@Nullable StoredObject other) {
-            return object == null || other == null
-                    ? object == null && other == null
-                    : object.uid().equals(other.uid())
-                            && object.resourceVersion().equals(other.resourceVersion());
+            if (object == null || other == null) {
+                return object == null && other == null;
+            }
+            return object.uid().equals(other.uid()) && object.resourceVersion().equals(other.resourceVersion());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.custom.Quantity;
@@ -131,8 +132,7 @@ final class StorageEditsTest {
         var cluster = running(TWO);
         var since = ClusterFixture.NOW.atOffset(ZoneOffset.UTC);
         cluster.pods.values().forEach(pod -> pod.getMetadata().setCreationTimestamp(since.minusHours(1)));
-        cluster.claims
-                .get("db-a")
+        Objects.requireNonNull(cluster.claims.get("db-a"))
                 .getStatus()
                 .capacity(Map.of("storage", Quantity.fromString("1Gi")))
                 .addConditionsItem(new V1PersistentVolumeClaimCondition()
@@ -144,7 +144,7 @@ final class StorageEditsTest {
         assertThat(cluster.plan().requeueAfter()).isPresent();
         cluster.now = ClusterFixture.NOW.plusSeconds(301);
         assertThat(cluster.message("Ready")).contains("before changing db-a");
-        cluster.pods.get("db-a").getMetadata().setCreationTimestamp(since.plusSeconds(301));
+        Objects.requireNonNull(cluster.pods.get("db-a")).getMetadata().setCreationTimestamp(since.plusSeconds(301));
         assertThat(cluster.reason("Ready")).as("once is enough").isEqualTo("True AllServing");
     }
 

@@ -186,8 +186,6 @@
             <compilerArgs>
               <arg>-Xlint:auxiliaryclass,cast,${lint.deprecation},dep-ann,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,try,unchecked,varargs</arg>
               <arg>-Werror</arg>
-              <!-- the default links each concatenation at its first use, which a class archive cannot do in advance -->
-              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -145,7 +145,7 @@ public final class Informer {
         servedChanged = Optional.of(changed);
     }
 
-    /** Lets the informer end without a warning if it lacks a permission. Called before {@link #start}. */
+    /** Lets the informer end quietly if it lacks a permission or its client throws. Called before {@link #start}. */
     public void dispensable() {
         retries.dispensable();
     }
@@ -264,6 +264,8 @@ public final class Informer {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            retries.giveUpOrThrow(e);
         }
     }
 

@@ -60,6 +60,16 @@ final class Retries {
         return dispensable && health.forbidden();
     }
 
+    /** A dispensable informer treats a client that cannot send its requests like a missing permission. */
+    void giveUpOrThrow(RuntimeException why) {
+        if (!dispensable) {
+            throw why;
+        }
+        LOG.warn("an informer has failed, and the operator works without it kind={}", query.kind(), why);
+        health = new InformerHealth(
+                query.kind().toString(), synced, failures + 1, why.toString(), false, true, scheduler.nanoTime());
+    }
+
     /** All objects have been listed. */
     void synced() {
         synced = true;

@@ -7,10 +7,15 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiserver.RoleUse;
 import java.nio.charset.StandardCharsets;
@@ -156,6 +161,45 @@ class ReadsTest {
             site.secret("default/login", "three");
             site.pass(Duration.ofSeconds(30));
             assertThat(site.shown("a")).containsExactly(5L);
+        }
+    }
+
+    /** Such a client takes a request with a content type for one with a body, which HTTP libraries refuse in a GET. */
+    private record StrictClient(KubeApi api) implements KubeApi {
+        @Override
+        public ApiResponse send(ApiRequest request) {
+            return api.send(checked(request));
+        }
+
+        @Override
+        public ApiWatch watch(ApiRequest request) {
+            return api.watch(checked(request));
+        }
+
+        private static ApiRequest checked(ApiRequest request) {
+            if (request.method() == ApiRequest.Method.GET
+                    && !request.contentType().isEmpty()) {
+                throw new IllegalArgumentException("a GET has no body");
+            }
+            return request;
+        }
+    }
+
+    @Test
+    void withAClientThatCannotAskForMetadataTheObjectsArePolled() {
+        try (var site = new SecretsWorld(1)) {
+            site.secret("default/login", "one");
+            site.world.greet("a", "login");
+            site.world.start(
+                    Operator.named("greeter").controller(measuring()),
+                    ports -> OperatorEnvironment.of(new StrictClient(ports.kubeApi()), ports.scheduler()));
+            site.pass();
+
+            site.secret("default/login", "three");
+            site.pass(Duration.ofSeconds(16));
+
+            assertThat(site.shown("a")).containsExactly(5L);
+            assertThat(site.world.running.get(0).problems()).isEmpty();
         }
     }
 

@@ -134,6 +134,8 @@ public final class Observer<S, T> {
         }
         if (change.after() == null) {
             reads.values().forEach(objects -> objects.asked(change.key(), Set.of()));
+        } else if (!change.isOfStatus()) {
+            reads.values().forEach(objects -> objects.edited(change.key()));
         }
         return others;
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * at once. Without the permission to list and watch, each poll sends its requests.
  *
  * <p><b>Guarantees.</b> The first poll in which a resource asks for a name sends a request, so a lagging watch cannot hide an object
- * that was created before the resource.
+ * that was created before the resource. So does the first poll after an edit of the resource.
  *
  * <p><b>Limits.</b> The content of an object is kept while the last poll of some resource has asked for it.
  */
@@ -89,6 +89,11 @@ final class ReadObjects {
             read.put(key, new Reply(found.map(StoredObject::of).orElse(null)));
         }
         return found;
+    }
+
+    /** Has the objects of a resource requested again: their changes before its edit may not have arrived yet. */
+    void edited(ResourceKey resource) {
+        index.targets(resource).forEach(read::remove);
     }
 
     /** Records all objects that a poll has asked for; none if the resource does not exist any more. */

@@ -150,6 +150,27 @@ class ReadsTest {
     }
 
     @Test
+    void aLaggingWatchHidesNoChangeThatWasMadeBeforeAnEditOfTheResource() {
+        try (var site = new SecretsWorld(1)) {
+            site.secret("default/login", "one");
+            site.world.greet("a", "login");
+            site.start(measuring());
+            site.freezeSecrets(true);
+
+            site.secret("default/login", "three");
+            site.world.patchGreeting("a", "{'spec':{'pages':['index']}}");
+            site.pass(Duration.ofSeconds(2));
+            assertThat(site.shown("a")).containsExactly(5L);
+
+            site.secret("default/login", "four");
+            site.pass(Duration.ofSeconds(2));
+            site.world.patchGreeting("a", "{'metadata':{'annotations':{'rotated':'1'}}}");
+            site.pass(Duration.ofSeconds(2));
+            assertThat(site.shown("a")).containsExactly(4L);
+        }
+    }
+
+    @Test
     void whileTheWatchFailsTheObjectsArePolled() {
         try (var site = new SecretsWorld(1)) {
             site.secret("default/login", "one");

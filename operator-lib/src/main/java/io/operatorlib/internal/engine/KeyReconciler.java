@@ -198,6 +198,7 @@ final class KeyReconciler<S, T> {
     }
 
     private ReconcileResult withoutPlan(ReconcileAttempt attempt, Failure failure) {
+        settled.forget(attempt.key()); // only a reconcile takes the failure out of the status again
         var outcome = state.outcomes.failed(attempt.key(), failure, scheduler.now());
         var result = ReconcileResult.of(new End.Failed(failure));
         return switch (report(attempt, outcome)) {

@@ -47,7 +47,7 @@ final class Rollouts {
             Stream<JsonObject> rolling = !workload
                     ? Stream.empty()
                     : caches.of(selector).ownedBy(attempt.key(), owner).stream()
-                            .filter(StoredObject::hasContent)
+                            .flatMap(child -> caches.of(selector).withContent(child).stream())
                             .filter(child ->
                                     !child.broken() && !child.deleting() && selector.seenAs() == JsonObject.class)
                             .map(StoredObject::json)

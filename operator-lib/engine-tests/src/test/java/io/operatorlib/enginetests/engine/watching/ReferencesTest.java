@@ -5,9 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1Namespace;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
@@ -17,6 +26,7 @@ import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,6 +195,45 @@ class ReferencesTest {
         assertShown(-1, 1);
         assertThat(site.reconciled("g0"))
                 .contains("WatchFailed", "Secret vault/a", "does not watch the namespace vault");
+    }
+
+    @Test
+    void theRolloutOfAChildCountsAlsoAfterAReferenceToItHasEnded() {
+        String path = "/apis/apps/v1/namespaces/default/deployments/g0-web";
+        world.greet("g0", "g0-web");
+        site.start(Controller.of(World.GREETING)
+                .owns(V1Deployment.class)
+                .references(V1Deployment.class, greeting -> Set.of(SecretsWorld.named(greeting)))
+                .reconcile(seen -> Plan.of(new GreetingStatus(0))
+                        .apply(deployment(seen))
+                        .condition(Condition.ready(true, "Available", "it has pods"))));
+        world.patch(path + "/status", "{'status':{'observedGeneration':1}}");
+        site.pass();
+        world.patchGreeting("g0", "{'spec':{'pages':['index']}}");
+        site.pass();
+        String rolling = ready("g0");
+        assertThat(rolling).isNotEqualTo("True");
+
+        name("g0", "other");
+        site.pass();
+
+        assertThat(ready("g0")).isEqualTo(rolling);
+    }
+
+    private String ready(String greeting) {
+        return Json.text(world.conditionObject(greeting, "Ready").orElseThrow(), "status");
+    }
+
+    private static V1Deployment deployment(Observed<GreetingSpec, GreetingStatus> seen) {
+        Map<String, String> labels = Map.of("app", "web");
+        var container = new V1Container().name("web").image("web:" + Objects.requireNonNull(seen.spec().pages()).size());
+        return new V1Deployment()
+                .metadata(seen.childMeta("web"))
+                .spec(new V1DeploymentSpec()
+                        .selector(new V1LabelSelector().matchLabels(labels))
+                        .template(new V1PodTemplateSpec()
+                                .metadata(new V1ObjectMeta().labels(labels))
+                                .spec(new V1PodSpec().addContainersItem(container))));
     }
 
     @Test

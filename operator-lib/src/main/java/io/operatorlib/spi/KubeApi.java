@@ -5,6 +5,9 @@ package io.operatorlib.spi;
  *
  * <p>Implementations are safe for use by many threads. No caller holds a lock while it calls one of these methods:
  * in a simulation every call is a point at which other actors take their turn.
+ *
+ * <p>The {@code contentType} of a GET, if it has one, belongs in the header {@code Accept}: it asks for metadata only. An
+ * implementation may ignore it, and answer with whole objects.
  */
 public interface KubeApi {
     /**

@@ -80,7 +80,7 @@ final class DefragmentationPolicyTest {
         for (int i = 0; i < 200; i++) {
             int start = random.nextInt(24);
             int hours = 1 + random.nextInt(24);
-            var day = MaintenanceSpec.Day.values()[random.nextInt(7)];
+            var day = List.of(MaintenanceSpec.Day.values()).get(random.nextInt(7));
             var from = NOW.plus(Duration.ofHours(random.nextInt(400)));
             var expected = from;
             while (!isOpen(expected, day, start, hours)) {

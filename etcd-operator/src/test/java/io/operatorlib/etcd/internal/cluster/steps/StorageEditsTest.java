@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.custom.Quantity;
@@ -14,6 +13,7 @@ import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -23,7 +23,9 @@ class LaggingChildTest {
                     .reconcile(seen -> Plan.of(new GreetingStatus(1))
                             .apply(new V1Secret()
                                     .metadata(seen.childMeta("login")
-                                            .putLabelsItem("text", String.valueOf(seen.spec().text()))))));
+                                            .putLabelsItem(
+                                                    "text",
+                                                    String.valueOf(seen.spec().text()))))));
             site.freezeSecrets(true);
             site.world.patchGreeting("a", "{'spec':{'text':'two'}}");
             site.pass();

@@ -226,7 +226,9 @@ class ReferencesTest {
 
     private static V1Deployment deployment(Observed<GreetingSpec, GreetingStatus> seen) {
         Map<String, String> labels = Map.of("app", "web");
-        var container = new V1Container().name("web").image("web:" + Objects.requireNonNull(seen.spec().pages()).size());
+        var container = new V1Container()
+                .name("web")
+                .image("web:" + Objects.requireNonNull(seen.spec().pages()).size());
         return new V1Deployment()
                 .metadata(seen.childMeta("web"))
                 .spec(new V1DeploymentSpec()

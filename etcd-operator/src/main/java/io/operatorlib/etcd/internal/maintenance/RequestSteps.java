@@ -191,11 +191,7 @@ final class RequestSteps {
                         .whyNot(toDefragment(known, accepted, defragmentations))
                         .map(why -> " waits: " + why);
             case MOVE_LEADER -> noSuccessor(known);
-            case REPLACE, RESTART ->
-                known.core()
-                        .target()
-                        .filter(target -> target.state() == RolloutTarget.State.REFUSED)
-                        .map(target -> " waits, because another edit is refused: see the condition SpecAccepted");
+            case REPLACE, RESTART -> known.core().target().flatMap(this::obstacle);
         };
         if (request == Request.MOVE_LEADER && obstacle.isEmpty() && mayMoveLeader()) {
             String to = Request.of(seen.spec()).moveLeaderTo();
@@ -205,6 +201,16 @@ final class RequestSteps {
                     .orElseThrow()));
         }
         report(State.InProgress, name + obstacle.orElse(" is carried out"));
+    }
+
+    private Optional<String> obstacle(RolloutTarget target) {
+        if (target.state() == RolloutTarget.State.REFUSED) {
+            return Optional.of(" waits, because another edit is refused: see the condition SpecAccepted");
+        }
+        return target.allowsNewMembers(seen)
+                ? Optional.empty()
+                : Optional.of(" may have to wait, because no new member can get a certificate: see the condition"
+                        + " SecretsValid");
     }
 
     private boolean isDone(Request request, RequestRecord.Accepted accepted, MaintainedCluster known) {

@@ -4,14 +4,20 @@ import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
+import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +193,26 @@ final class MaintenanceStepsTest {
         var cluster = cluster(",'maintenance':{'requests':{" + requests + "}}", 1, 1);
         assertThat(action(cluster).replaceAll(" [0-9a-f]+]", "")).isEqualTo(action);
         assertThat(cluster.reason("RequestsCompleted")).isEqualTo(condition);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'restartAt':'2030-01-01T00:00:00Z' | null
+            'replaceMember':'db-b'             | null
+            'replaceMember':'db-b'             | {'persistent':{'size':'1Gi'}}
+            """)
+    void noMemberLeavesOnRequestWhileNoNewOneCanGetACertificate(String request, String storage) {
+        String more = ",'tls':{'enabled':true},'storage':" + storage + ",'maintenance':{'requests':{" + request + "}}";
+        var cluster = new ClusterFixture(spec(more), Optional.of("trust")).formed().known();
+        cluster.secrets.add(IssuedSecret.of(new V1Secret()
+                .metadata(new V1ObjectMeta()
+                        .namespace("ns")
+                        .name(SecretNames.authority(cluster.seen().meta()))
+                        .uid("uid-ca"))
+                .data(Map.of("tls.crt", new byte[] {'x'}))));
+
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.message("RequestsCompleted")).contains("no new member can get a certificate");
     }
 
     @Test

@@ -177,6 +177,11 @@ public record RolloutTarget(
         return SpecCheck.settingsProblem(seen.spec());
     }
 
+    /** Tells whether a new member can get a certificate that the others trust. */
+    public boolean allowsNewMembers(Observed<ClusterSpec, ?> seen) {
+        return !template.hasIssuedCertificate() || ClusterTls.canIssue(seen);
+    }
+
     /** Tells whether members may be changed. */
     public boolean isActive() {
         return state == State.ACTIVE;

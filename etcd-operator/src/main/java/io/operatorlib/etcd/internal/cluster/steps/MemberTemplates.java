@@ -83,13 +83,14 @@ final class MemberTemplates {
     Rollout rollout(List<Member> members, RolloutTarget target, Membership membership) {
         var listed = new TreeMap<String, Membership.Member>();
         membership.members().forEach(member -> listed.put(name(member), member));
+        boolean grows = target.allowsNewMembers(seen);
         return new Rollout(
                         members.stream()
-                                .map(member -> unit(member, Optional.ofNullable(listed.get(member.name()))))
+                                .map(member -> unit(member, Optional.ofNullable(listed.get(member.name())), grows))
                                 .toList(),
                         target,
                         record.rollouts().minor())
-                .moving(requested.replaced().orElse(""));
+                .moving(requested.replaced().filter(any -> grows).orElse(""));
     }
 
     /** The rollout of the target, as far as the pods show it, while etcd does not answer. */
@@ -97,13 +98,14 @@ final class MemberTemplates {
         return new Rollout(
                 record.formed().stream()
                         .map(name -> new Member(name, 0, MemberState.VOTER_SILENT, false))
-                        .map(member -> unit(member, Optional.empty()))
+                        .map(member -> unit(member, Optional.empty(), target.allowsNewMembers(seen)))
                         .toList(),
                 target,
                 record.rollouts().minor());
     }
 
-    private Rollout.Unit unit(Member member, Optional<Membership.Member> listed) {
+    /** @param grows whether a new member can join, without which one that has no volume is not restarted on request */
+    private Rollout.Unit unit(Member member, Optional<Membership.Member> listed, boolean grows) {
         MemberTemplate template = inventory.template(member.name(), record);
         boolean persistent = template.persistent() != null;
         var pod = Optional.ofNullable(inventory.pods().get(member.name()));
@@ -121,6 +123,7 @@ final class MemberTemplates {
                                 && (persistent || mayShareNodes(template.schedule())))
                         || pod.filter(this::needsRemount).isPresent()
                         || pod.filter(known -> requested.restarted().contains(known.uid()))
+                                .filter(any -> persistent || grows)
                                 .isPresent()
                         || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))
                                 .isPresent());

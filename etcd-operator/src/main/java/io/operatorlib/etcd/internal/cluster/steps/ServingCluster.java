@@ -25,7 +25,6 @@ import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
@@ -190,9 +189,8 @@ public final class ServingCluster {
                 || (decision instanceof Decision.Settled && rollout.isUnderWay());
     }
 
-    /** Tells whether a new member can get a certificate that the others trust. */
     private boolean canGrow() {
-        return !target.template().hasIssuedCertificate() || ClusterTls.canIssue(seen);
+        return target.allowsNewMembers(seen);
     }
 
     /** Members restart to trust another authority first: one that waits for its certificate would prevent that. */

@@ -27,13 +27,15 @@ import java.util.Set;
  * A cluster whose etcd answers, as maintenance sees it.
  *
  * @param core what the cluster needs apart from maintenance
+ * @param beingRead whether a comparison or a restore reads the databases of the members
  */
 record MaintainedCluster(
         Observed<ClusterSpec, ClusterStatus> seen,
         MemberInventory inventory,
         V1ConfigMap map,
         Membership membership,
-        NextSteps core) {
+        NextSteps core,
+        boolean beingRead) {
 
     /** etcd's log shares the volume: the present file and the next one, at least. */
     private static final long LOG = 128_000_000;
@@ -90,9 +92,14 @@ record MaintainedCluster(
                 && voters().stream().allMatch(voter -> voter.state() == MemberState.VOTER_SERVING);
     }
 
-    /** Tells whether the client Service leads to all members. During the alarm, old readiness probes fail. */
+    /**
+     * Tells whether the client Service leads to all members, and none may stall for a reader of its database. The alarm waits for
+     * neither: old readiness probes fail during it.
+     */
     boolean isReady() {
-        return hasNoSpace() || names().stream().map(inventory.pods()::get).allMatch(pod -> pod != null && pod.ready());
+        return hasNoSpace()
+                || (!beingRead
+                        && names().stream().map(inventory.pods()::get).allMatch(pod -> pod != null && pod.ready()));
     }
 
     /** The transfer of leadership to another member. */

@@ -59,8 +59,12 @@ public final class MaintenanceSteps {
                 DefragmentationRecord.of(seen).isBusy());
     }
 
-    /** @param next what the cluster needs apart from maintenance */
-    public static NextSteps with(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, NextSteps next) {
+    /**
+     * @param beingRead whether a comparison or a restore reads the databases of the members
+     * @param next what the cluster needs apart from maintenance
+     */
+    public static NextSteps with(
+            Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, boolean beingRead, NextSteps next) {
         if (next.reason() == Reason.ASKING) {
             return next;
         }
@@ -71,7 +75,7 @@ public final class MaintenanceSteps {
                         !HANDS_OFF.contains(next.reason()) && !next.members().isEmpty())
                 .filter(any -> next.record().filter(BootstrapRecord::hasFormed).isPresent())
                 .flatMap(known -> BootstrapRecord.find(seen)
-                        .map(map -> new MaintainedCluster(seen, inventory, map, known, next)));
+                        .map(map -> new MaintainedCluster(seen, inventory, map, known, next, beingRead)));
         if (cluster.filter(known -> record.isBusy() || known.hasNoSpace()).isPresent()
                 && seen.externalState(Databases.class) instanceof ExternalState.Unknown<Databases> unknown
                 && unknown.pending()) {

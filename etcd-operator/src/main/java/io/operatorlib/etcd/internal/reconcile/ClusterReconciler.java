@@ -33,6 +33,7 @@ import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.integrity.IntegritySteps;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
+import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreSteps;
 import io.operatorlib.etcd.internal.restore.SnapshotData;
 import io.operatorlib.etcd.internal.security.CertificateIssuer;
@@ -85,7 +86,9 @@ public final class ClusterReconciler {
                     .plan(); // its Secrets may not be its own yet
         }
         var ofMembers = RestoreSteps.with(seen, inventory, operatorImage, IntegritySteps.with(seen, core));
-        var maintained = MaintenanceSteps.with(seen, inventory, UserSteps.with(seen, ofMembers));
+        boolean beingRead = ComparisonObserver.isAwaited(seen)
+                || BootstrapRecord.find(seen).flatMap(Restoration::find).isPresent();
+        var maintained = MaintenanceSteps.with(seen, inventory, beingRead, UserSteps.with(seen, ofMembers));
         var next = VolumeExpansion.with(seen, inventory, ClaimUpkeep.with(seen, maintained.after(seen)));
         if (next.reason() == Reason.ASKING) {
             return next.plan();

@@ -8,12 +8,15 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ExternalState;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
+import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,28 +51,31 @@ final class MaintenanceStepsTest {
     private static String action(ClusterFixture cluster) {
         for (int i = 0; i < 5; i++) {
             var steps = cluster.steps();
-            for (Step step : cluster.plan().steps()) {
-                if (step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
-                    cluster.budgets.clear();
-                    cluster.budgets.add(budget);
-                } else if (step instanceof Step.Patch patch) {
-                    new Gson()
-                            .toJsonTree(patch.patch())
-                            .getAsJsonObject()
-                            .getAsJsonObject("metadata")
-                            .getAsJsonObject("annotations")
-                            .asMap()
-                            .forEach((key, value) ->
-                                    cluster.maps.get(0).getMetadata().putAnnotationsItem(key, value.getAsString()));
-                }
-            }
-            var action =
-                    steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
+            apply(cluster, cluster.plan());
+            var action = steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
             if (action.isPresent()) {
                 return action.get();
             }
         }
         return "";
+    }
+
+    private static void apply(ClusterFixture cluster, Plan<?> plan) {
+        for (Step step : plan.steps()) {
+            if (step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
+                cluster.budgets.clear();
+                cluster.budgets.add(budget);
+            } else if (step instanceof Step.Patch patch) {
+                new Gson()
+                        .toJsonTree(patch.patch())
+                        .getAsJsonObject()
+                        .getAsJsonObject("metadata")
+                        .getAsJsonObject("annotations")
+                        .asMap()
+                        .forEach((key, value) ->
+                                cluster.maps.get(0).getMetadata().putAnnotationsItem(key, value.getAsString()));
+            }
+        }
     }
 
     private static List<String> warnings(ClusterFixture cluster) {
@@ -97,6 +103,22 @@ final class MaintenanceStepsTest {
                         cluster(SMALL, 16, 1, NOSPACE, "memberID:1 alarm:CORRUPT "),
                         cluster(SMALL, 1, 1, NOSPACE, "memberID:1 alarm:CORRUPT ")))
                 .allSatisfy(cluster -> assertThat(action(cluster)).doesNotContain("Defragment", "Disarm", "Compact"));
+    }
+
+    @Test
+    void nothingBeginsWhileTheMembersAreComparedOrARestoreReadsThem() {
+        var compared = cluster("", 900, 100);
+        compared.comparison = ExternalState.pending("the members are being compared");
+        assertThat(action(compared)).isEmpty();
+        compared.comparison = ExternalState.known(
+                new Comparison(ClusterFixture.SEEDS, 1, false, Comparison.Verdict.SAME, List.of(), ""));
+        assertThat(action(compared)).isEqualTo("Defragment[db-a]");
+
+        var restored = cluster("", 900, 100);
+        restored.restored("{'cluster':'db','member':'db-a'}");
+        apply(restored, ClusterReconciler.plan(restored.seen(), Optional.of("operator")));
+        apply(restored, restored.plan());
+        assertThat(restored.steps()).containsExactly("create Pod");
     }
 
     private static V1Pod pod(ClusterFixture cluster, String name) {

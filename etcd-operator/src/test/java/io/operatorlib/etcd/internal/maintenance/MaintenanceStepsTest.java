@@ -12,11 +12,13 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,6 +143,27 @@ final class MaintenanceStepsTest {
             assertThat(warnings(cluster).toString().contains("restartAt")).isEqualTo(inUse != 100);
         }
         assertThat(action(cluster("", 1900, 1000))).isEqualTo("Defragment[db-a]");
+    }
+
+    @Test
+    void aMemberIsNotRemovedForTheSilenceOfItsDefragmentation() {
+        var cluster = cluster("", 900, 100);
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+        var all = cluster.membership.known().orElseThrow();
+        var members = new ArrayList<>(all.members());
+        var first = members.get(0);
+        members.set(
+                0,
+                new Membership.Member(
+                        first.id(), first.name(), first.peerUrl(), true, false, new Membership.Silent("no answer")));
+        cluster.membership = ExternalState.known(new Membership(all.clusterId(), all.leader(), members));
+
+        cluster.edited(spec("").replace("'size':3", "'size':2"));
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.message("Ready")).contains("db-a is being defragmented");
+
+        cluster.now = cluster.now.plusSeconds(600);
+        assertThat(action(cluster)).as("after the deadline").startsWith("Remove");
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.etcd.Decision;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.Move;
+import io.operatorlib.etcd.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,5 +30,15 @@ public record RequestedChanges(List<String> restarted, Optional<String> replaced
                         ? new Member(member.name(), member.id(), MemberState.VOTER_LOST, member.leader())
                         : member)
                 .toList();
+    }
+
+    /** The same decision, unless it removes a member for a silence that maintenance may have caused. */
+    Decision checked(Decision planned) {
+        return busy
+                        && planned instanceof Decision.Do any
+                        && any.move() instanceof Move.Remove remove
+                        && remove.member().state() == MemberState.VOTER_SILENT
+                ? new Decision.Wait(Reason.MEMBER_SILENT, remove.member().name() + " does not answer")
+                : planned;
     }
 }

@@ -55,7 +55,7 @@ public final class ServingCluster {
     private final CorruptionRules corruption;
     private final boolean comparing;
     private final Spreading spreading;
-    private final boolean busy;
+    private final RequestedChanges requested;
 
     /** The rollout of the spec, without the move of a member. */
     private final Rollout declared;
@@ -83,10 +83,10 @@ public final class ServingCluster {
         this.members = extensions.requested().marked(lost.marked(inventory.members(membership, target.template())));
         this.corruption = new CorruptionRules(CorruptMembers.of(seen), seen.spec(), members);
         this.comparing = extensions.comparing();
-        this.busy = extensions.requested().busy();
+        this.requested = extensions.requested();
         var present = members.stream().filter(member -> !hangs(member)).toList();
         this.declared = templates.rollout(present, target, membership);
-        boolean mayMove = target.isActive() && !declared.isUnderWay() && !isCorrupt() && canGrow() && !busy;
+        boolean mayMove = target.isActive() && !declared.isUnderWay() && !isCorrupt() && canGrow() && !requested.busy();
         this.spreading = new Spreading(inventory, map, present, mayMove ? SpecCheck.size(seen.spec()) : 0);
         var planned = spreading.members();
         this.rollout = spreading
@@ -138,7 +138,7 @@ public final class ServingCluster {
         if (handOver.isPresent() && !corruption.applies()) {
             return rolloutSteps.of(base(size, false), handOver.get());
         }
-        var decision = corruption.instead(Planner.plan(rollout.members(), wanted));
+        var decision = corruption.instead(requested.checked(Planner.plan(rollout.members(), wanted)));
         if ((comparing || fit.isUnknown(target)) && beginsAChange(decision)) {
             return NextSteps.waiting(base(size, false), Reason.CHANGING, "checking the data of the members first");
         }
@@ -260,7 +260,7 @@ public final class ServingCluster {
         int removed = (int) members.stream()
                 .filter(member -> member.state() == MemberState.UNLISTED_RUNNING)
                 .count();
-        return changes || busy || removed > 0 || (size > 0 && size < voters)
+        return changes || requested.busy() || removed > 0 || (size > 0 && size < voters)
                 ? voters + removed
                 : DisruptionBudget.minAvailable(seen.spec(), voters);
     }

@@ -13,6 +13,8 @@ import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.integrity.Comparison;
@@ -194,6 +196,20 @@ final class MaintenanceStepsTest {
         assertThat(action(cluster)).isEmpty();
         assertThat(cluster.message("WithinQuota")).contains("the present values are too large: delete keys");
         assertThat(action(sized(cluster, 2, 2))).isEqualTo("Disarm[NOSPACE]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db-a, true, Remove[db-a", "db-b, true, ''", "db-a, false, ''"})
+    void aCorruptMemberThatIsOnlyReportedLeavesOnRequest(String requested, boolean majority, String action) {
+        String settings = "'corruptionCheck':{'replace':false},'requests':{'replaceMember':'" + requested + "'}";
+        var cluster = cluster(",'maintenance':{" + settings + "}", 1, 1);
+        var corrupt = new CorruptMembers(majority ? List.of("db-a") : ClusterFixture.SEEDS, majority, 0);
+        apply(cluster, Plan.withoutStatus().patch(cluster.maps.get(0), corrupt.stored()));
+        if (majority) {
+            pod(cluster, "db-a").getMetadata().getLabels().remove(Labels.ROLE);
+        }
+
+        assertThat(action(cluster).replaceAll(" [0-9a-f]+.*", "")).isEqualTo(action);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Overrules the planner while the data of members differs.
@@ -18,8 +19,10 @@ import java.util.List;
  *
  * <p><b>Guarantees.</b> No member joins while a corrupt one is listed: it would copy the data of the leader, which may be the
  * corrupt one, and make the wrong data that of a majority. No healthy voting member leaves meanwhile.
+ *
+ * @param requested the member whose replacement a user has requested
  */
-record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> members) {
+record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> members, Optional<String> requested) {
     private List<Member> voters() {
         return members.stream().filter(member -> member.state().voter()).toList();
     }
@@ -37,7 +40,15 @@ record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> me
 
     /** Tells whether a voting member is about to be removed for that. */
     boolean removes() {
-        return applies() && corrupt.areReplaced(spec);
+        return !leaving().isEmpty();
+    }
+
+    /** The corrupt members that the operator replaces by itself, or on request. */
+    private List<Member> leaving() {
+        return differing().stream()
+                .filter(member -> corrupt.areReplaced(spec)
+                        || (corrupt.majority() && requested.equals(Optional.of(member.name()))))
+                .toList();
     }
 
     Decision instead(Decision planned) {
@@ -73,10 +84,10 @@ record CorruptionRules(CorruptMembers corrupt, ClusterSpec spec, List<Member> me
         var serving = voters().stream()
                 .filter(member -> member.state() == MemberState.VOTER_SERVING)
                 .toList();
-        var leaving = differing().stream()
+        var leaving = leaving().stream()
                 .filter(member -> !member.leader())
                 .findFirst()
-                .orElse(differing().get(0));
+                .orElse(leaving().get(0));
         boolean allowed = serving.contains(leaving)
                 ? Quorum.mayRemoveHealthy(voters().size(), serving.size())
                 : Quorum.mayRemoveUnhealthy(voters().size(), serving.size());

@@ -81,7 +81,11 @@ public final class ServingCluster {
         this.nodes = nodes;
         this.lost = new LostMembers(inventory, record, membership);
         this.members = extensions.requested().marked(lost.marked(inventory.members(membership, target.template())));
-        this.corruption = new CorruptionRules(CorruptMembers.of(seen), seen.spec(), members);
+        this.corruption = new CorruptionRules(
+                CorruptMembers.of(seen),
+                seen.spec(),
+                members,
+                extensions.requested().replaced());
         this.comparing = extensions.comparing();
         this.requested = extensions.requested();
         var present = members.stream().filter(member -> !hangs(member)).toList();

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.maintenance;
 
 import io.kubernetes.client.custom.Quantity;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.MaintenanceSpec;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import java.time.DateTimeException;
@@ -11,6 +12,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -25,6 +27,16 @@ record DefragmentationPolicy(MaintenanceSpec.Defragmentation settings) {
     private static final Duration PAUSE = Duration.ofHours(1);
 
     private static final Duration PAUSE_NEAR_QUOTA = Duration.ofMinutes(1);
+
+    /** By minor version, the first release that may defragment while it receives a snapshot (etcd pull request 20653). */
+    private static final Map<Integer, Integer> SAFE_PATCH = Map.of(4, 38, 5, 23, 6, 5);
+
+    /** Tells whether a defragmentation can corrupt a member of this release, if rarely. Saving space is not worth that. */
+    static boolean isRisky(String version) {
+        return EtcdRelease.parse(version)
+                .filter(release -> release.patch() < SAFE_PATCH.getOrDefault(release.minor(), 0))
+                .isPresent();
+    }
 
     static DefragmentationPolicy of(ClusterSpec spec) {
         return new DefragmentationPolicy(Objects.requireNonNullElse(

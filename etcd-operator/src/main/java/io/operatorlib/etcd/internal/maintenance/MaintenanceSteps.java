@@ -134,6 +134,10 @@ public final class MaintenanceSteps {
         var plan = next.plan();
         var due = new ArrayList<Space>();
         for (Space space : cluster.spaces()) {
+            if (DefragmentationPolicy.isRisky(cluster.template(space.name()).version())
+                    && !Space.isNearlyFull(space.size(), space.quota())) {
+                continue;
+            }
             var time = policy.due(space, cluster.voters().size() == 1, record.finishedAt(space.name()), now);
             if (time.filter(now::isBefore).isPresent()) {
                 plan = NextSteps.lookingAgain(plan, now, time.get());

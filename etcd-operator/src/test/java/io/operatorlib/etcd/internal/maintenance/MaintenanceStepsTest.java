@@ -56,7 +56,8 @@ final class MaintenanceStepsTest {
         for (int i = 0; i < 5; i++) {
             var steps = cluster.steps();
             apply(cluster, cluster.plan());
-            var action = steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
+            var action =
+                    steps.stream().filter(step -> !step.startsWith("patch")).findFirst();
             if (action.isPresent()) {
                 return action.get();
             }
@@ -94,6 +95,14 @@ final class MaintenanceStepsTest {
         var cluster = cluster("", 900, 100);
         assertThat(cluster.reason("Ready")).isEqualTo("True Defragmenting");
         assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.6.4, 900, ''", "3.6.4, 1800, Defragment[db-a]", "3.6.5, 900, Defragment[db-a]"})
+    void aReleaseThatADefragmentationCanCorruptIsDefragmentedOnlyNearItsQuota(
+            String version, long size, String action) {
+        var cluster = new ClusterFixture("{'size':3,'version':'" + version + "'}").formed();
+        assertThat(action(sized(cluster.known(), size, 100))).isEqualTo(action);
     }
 
     @Test
@@ -264,7 +273,8 @@ final class MaintenanceStepsTest {
             """)
     void noMemberLeavesOnRequestWhileNoNewOneCanGetACertificate(String request, String storage) {
         String more = ",'tls':{'enabled':true},'storage':" + storage + ",'maintenance':{'requests':{" + request + "}}";
-        var cluster = new ClusterFixture(spec(more), Optional.of("trust")).formed().known();
+        var cluster =
+                new ClusterFixture(spec(more), Optional.of("trust")).formed().known();
         cluster.secrets.add(IssuedSecret.of(new V1Secret()
                 .metadata(new V1ObjectMeta()
                         .namespace("ns")

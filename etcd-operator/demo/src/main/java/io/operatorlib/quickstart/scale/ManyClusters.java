@@ -108,7 +108,7 @@ public final class ManyClusters {
                     + "}, spec: {cluster: c" + i % clusters + ", schedule: {cron: '0 0 1 1 *', suspend: true},"
                     + " store: {type: S3, path: backups/b" + i + ", secret: s3}}}");
         }
-        await("all backups have a status", () -> count(BACKUPS, "") == BACKUPS_OF_EACH * clusters);
+        await("all backups have a status", () -> count(BACKUPS, "") == (long) BACKUPS_OF_EACH * clusters);
         Thread.sleep(SETTLING.toMillis());
         print(
                 "CPU s to add three backup schedules to each",

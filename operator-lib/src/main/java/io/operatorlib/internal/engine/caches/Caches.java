@@ -331,6 +331,13 @@ public final class Caches {
                     .noneMatch(informer -> informer.health().absent());
         }
 
+        /** Tells whether the namespace of this key is skipped, because the operator may not watch it. */
+        public boolean isForbidden(ResourceKey key) {
+            return !key.namespace().isEmpty()
+                    && covering(key.namespace()).stream()
+                            .anyMatch(informer -> !informer.synced() && informer.health().forbidden());
+        }
+
         /** Tells whether the namespace of this key is watched. */
         public boolean covers(ResourceKey key) {
             return !covering(key.namespace()).isEmpty();

@@ -118,6 +118,11 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
                         "the operator does not watch the namespace " + key.namespace()
                                 + ": name an object in a namespace that it watches");
             }
+            if (cache.isForbidden(key)) {
+                throw UndecodableException.ofReference(
+                        selector.kind().kind() + " " + key,
+                        "the operator may not watch the namespace " + key.namespace() + ": install its Role there");
+            }
             Optional<StoredObject> cached = cache.get(key);
             Optional<StoredObject> whole = cached.flatMap(cache::withContent);
             if (!whole.equals(cached) && !index.isTarget(key)) {

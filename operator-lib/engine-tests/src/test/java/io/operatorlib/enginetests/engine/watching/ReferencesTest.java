@@ -198,6 +198,26 @@ class ReferencesTest {
     }
 
     @Test
+    void aSecretInASkippedNamespaceIsNotAbsent() {
+        world.post("/api/v1/namespaces", "{'metadata':{'name':'vault'}}");
+        site.secret("vault/a", "22");
+        world.greet("g0", "vault/a");
+        var forbidden = new ApiFault.Refuse(
+                request -> request.path().contains("/namespaces/vault/"), 403, "Forbidden", Duration.ZERO);
+        world.sim.begin(forbidden);
+        site.start(Operator.named("greeter")
+                .namespaces(List.of("default", "vault"))
+                .skipForbiddenNamespaces()
+                .controller(Way.DECLARED.controller()));
+        assertThat(site.reconciled("g0")).contains("WatchFailed", "may not watch the namespace vault");
+
+        world.sim.end(forbidden);
+        site.pass(Duration.ofMinutes(1));
+
+        assertShown(2);
+    }
+
+    @Test
     void theRolloutOfAChildCountsAlsoAfterAReferenceToItHasEnded() {
         String path = "/apis/apps/v1/namespaces/default/deployments/g0-web";
         world.greet("g0", "g0-web");

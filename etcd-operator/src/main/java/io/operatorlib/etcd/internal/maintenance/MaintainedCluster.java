@@ -40,6 +40,9 @@ record MaintainedCluster(
     /** etcd's log shares the volume: the present file and the next one, at least. */
     private static final long LOG = 128_000_000;
 
+    /** etcd keeps five files of its log, and prepares the next. Everything in the database has passed through them. */
+    private static final long LONGEST_LOG = 384_000_000;
+
     /** In these states nothing else takes a member down. */
     private static final Set<Reason> AT_REST =
             EnumSet.of(Reason.ALL_SERVING, Reason.POD_LEAVING, Reason.MEMBER_COMPLAINS);
@@ -122,9 +125,10 @@ record MaintainedCluster(
             return Optional.of(refusal + "the liveness probe of its pod, which an earlier release of the operator has"
                     + " created, could kill it meanwhile: set " + Request.PATH + "restartAt to the present time");
         }
+        long log = Math.min(LONGEST_LOG, LOG + space.size());
         // data that is larger than its volume shows that the size is not enforced
         return capacity(space.name(), template)
-                .filter(capacity -> space.size() + LOG <= capacity && space.size() + space.inUse() + LOG > capacity)
+                .filter(capacity -> space.size() + LOG <= capacity && space.size() + space.inUse() + log > capacity)
                 .map(capacity -> refusal + "its volume of " + Space.text(capacity)
                         + " has no room for a second copy of the data: raise spec.storage."
                         + (template.persistent() == null ? "emptyDir.sizeLimit" : "persistent.size") + " to "

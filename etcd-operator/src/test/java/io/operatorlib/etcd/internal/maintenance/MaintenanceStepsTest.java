@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import io.kubernetes.client.openapi.models.V1ContainerStatus;
+import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
+import io.kubernetes.client.openapi.models.V1ContainerState;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -182,7 +185,8 @@ final class MaintenanceStepsTest {
         var cluster = cluster(",'storage':{'emptyDir':{'sizeLimit':'1Gi'}}", 700, 300);
         assertThat(action(cluster)).isEmpty();
         assertThat(warnings(cluster)).anyMatch(text -> text.endsWith("raise spec.storage.emptyDir.sizeLimit to 3Gi"));
-        assertThat(action(sized(cluster, 700, 100))).isEqualTo("Defragment[db-a]");
+        assertThat(action(sized(cluster, 700, 100))).as("the log needs room, too").isEmpty();
+        assertThat(action(sized(cluster, 500, 100))).isEqualTo("Defragment[db-a]");
     }
 
     @Test
@@ -219,6 +223,24 @@ final class MaintenanceStepsTest {
         }
 
         assertThat(action(cluster).replaceAll(" [0-9a-f]+.*", "")).isEqualTo(action);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, false"})
+    void anOutdatedMemberThatCannotStartIsRemovedOnlyIfNoDataDiffers(boolean differs, boolean removed) {
+        var cluster = cluster("", 1, 1);
+        if (differs) {
+            var corrupt = new CorruptMembers(ClusterFixture.SEEDS, false, 0);
+            apply(cluster, Plan.withoutStatus().patch(cluster.maps.get(0), corrupt.stored()));
+        }
+        V1Pod stuck = cluster.pods.remove("db-a");
+        cluster.known().edited(spec(SMALL)).pods.put("db-a", stuck);
+        var waiting = new V1ContainerState().waiting(new V1ContainerStateWaiting().reason("CrashLoopBackOff"));
+        pod(cluster, "db-a")
+                .getStatus()
+                .containerStatuses(List.of(new V1ContainerStatus().name("etcd").ready(false).restartCount(5).state(waiting)));
+
+        assertThat(action(cluster).startsWith("Remove")).as(action(cluster)).isEqualTo(removed);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.sim.security;
 
+import io.operatorlib.etcd.internal.integrity.Comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -238,6 +239,7 @@ class EtcdExpiryTest {
                     .externalState(ClusterVersion.class, seen.externalState(ClusterVersion.class))
                     .externalState(NamedSecrets.class, seen.externalState(NamedSecrets.class))
                     .externalState(Databases.class, seen.externalState(Databases.class))
+                    .externalState(Comparison.class, seen.externalState(Comparison.class))
                     .externalState(Survivors.class, seen.externalState(Survivors.class))
                     .lastOutcome(seen.lastOutcome())
                     .nonce(seen.nonce())

@@ -123,12 +123,21 @@ public final class Claims {
 
     /** Starts the watches. Nothing is claimed before {@link #run}. */
     public void start(MeterRegistry meters) {
-        Gauge gauge = Gauge.builder("operatorlib.shard.waiting", this::waiting)
+        Gauge gauge = Gauge.builder("operatorlib.shard.waiting", this::waitingInSelectedNamespaces)
                 .tag("shard", shard.name())
                 .register(meters);
         removeGauge = () -> meters.remove(gauge);
         informers.forEach(Informer::start);
         boolean unused = vacant(shard.unshardedLease()); // its duration passes while this replica waits for its own
+    }
+
+    private long waitingInSelectedNamespaces() {
+        List<ObjectRef> all;
+        synchronized (candidates) {
+            all = List.copyOf(candidates.keySet());
+        }
+        return arriving.size()
+                + all.stream().filter(each -> namespaces.contain(each.key())).count();
     }
 
     private int waiting() {

@@ -158,6 +158,19 @@ class ShardsTest {
     }
 
     @Test
+    void aResourceInANamespaceThatIsNotSelectedDoesNotCountAsWaiting() {
+        world.greet("hello", "one");
+        start("rest", operator -> operator.shard(REST).namespacesWithLabel("greeted", "yes"));
+        world.sim.pass(MINUTE);
+        assertThat(waiting("rest")).isZero();
+        assertThat(holder("hello")).isEmpty();
+
+        world.patch("/api/v1/namespaces/default", "{'metadata':{'labels':{'greeted':'yes'}}}");
+        world.sim.pass(MINUTE);
+        assertThat(holder("hello")).isEqualTo("rest");
+    }
+
+    @Test
     void aMoveKeepsChildrenFinalizersAndExternalStateAndTakesTheGaugesAlong() {
         startBoth();
         edit();

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import java.time.Duration;
+import java.util.Collections;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -26,6 +28,9 @@ import java.util.Optional;
  */
 final class RequestSteps {
     static final String CONDITION = "RequestsCompleted";
+
+    /** A timer does not notice that the clock has been corrected. */
+    private static final Duration CLOCK_CHECK = Duration.ofMinutes(5);
 
     /** The states of a request, by the reasons of the condition. The last one that any request has is reported. */
     private enum State {
@@ -103,7 +108,7 @@ final class RequestSteps {
                 && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
             report(State.Completed, name + " has no effect, because the last request was for " + last.orElseThrow());
         } else if (time.filter(seen.now()::isBefore).isPresent()) {
-            plan = NextSteps.lookingAgain(plan, seen.now(), time.get());
+            plan = NextSteps.lookingAgain(plan, seen.now(), Collections.min(List.of(time.get(), seen.now().plus(CLOCK_CHECK))));
             report(State.Scheduled, name + " waits for its time");
         } else if (request == Request.REPLACE && !isMember(value)) {
             withoutMember(value, last);

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import java.time.Duration;
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -241,6 +242,12 @@ final class MaintenanceStepsTest {
                 .containerStatuses(List.of(new V1ContainerStatus().name("etcd").ready(false).restartCount(5).state(waiting)));
 
         assertThat(action(cluster).startsWith("Remove")).as(action(cluster)).isEqualTo(removed);
+    }
+
+    @Test
+    void aScheduledRequestLooksAtTheClockEveryFiveMinutes() {
+        var cluster = cluster(",'maintenance':{'requests':{'moveLeaderAt':'2030-01-02T00:00:00Z'}}", 1, 1);
+        assertThat(cluster.plan().requeueAfter()).contains(Duration.ofSeconds(301));
     }
 
     @Test

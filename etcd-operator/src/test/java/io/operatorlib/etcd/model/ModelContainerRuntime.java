@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.model;
 
+import java.util.TreeSet;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.snapshot.ModelSnapshots;
@@ -25,6 +26,7 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
     private final ModelContainers<DataDir> containers;
     private final Map<String, Runnable> unreported = new TreeMap<>();
     private final Map<String, EtcdRelease> contents = new TreeMap<>();
+    private final Set<String> started = new TreeSet<>();
     private final ModelSnapshots snapshots;
     private boolean pulls = true;
 
@@ -46,6 +48,11 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
     /** The data directories that are not empty. */
     public List<DataDir> dataDirs() {
         return containers.folders().stream().filter(dir -> !dir.isEmpty()).toList();
+    }
+
+    /** Tells whether etcd has ever run as this member. */
+    public boolean hasStarted(String member) {
+        return started.contains(member);
     }
 
     /** Switches image pulls on or off. While they are off, no container starts. */
@@ -89,6 +96,7 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
         start.container().command().stream()
                 .filter(UNSAFE::contains)
                 .forEach(flag -> model.violation("I8: " + flags.name() + " was started with " + flag));
+        started.add(flags.name());
         var dir = start.folders().apply(flags.dataDir());
         IntConsumer exited = code -> ended(flags.name(), () -> start.ended().accept(code));
         return new Member(

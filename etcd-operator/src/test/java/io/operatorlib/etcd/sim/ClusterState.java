@@ -75,7 +75,14 @@ public final class ClusterState {
                 && cluster.get(RESOURCE).filter(ClusterState::isReady).isPresent()
                 && names(TestCluster.PODS).equals(listed())
                 && membersVolumes().equals(persistent ? listed() : Set.of())
-                && runtime.dataDirs().size() == size + retired().size();
+                && hasDataOf(size, retired());
+    }
+
+    /** The kept volume of a member that was given up before it ran may be empty. */
+    private boolean hasDataOf(int members, Set<String> retired) {
+        int others = runtime.dataDirs().size() - members;
+        return others <= retired.size()
+                && others >= retired.stream().filter(runtime::hasStarted).count();
     }
 
     /** Tells whether the volumes of all members have the declared size and class. */

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.model;
 
-import java.util.TreeSet;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.snapshot.ModelSnapshots;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 
 /** Runs the containers of pods as processes of the model, with their data in the pods' volumes. */

@@ -125,7 +125,8 @@ final class EtcdScenarios {
                                 && cluster.model().corruption().damaged().isEmpty()
                                 && !cluster.model().corruption().hasAlarm());
         return EtcdFaults.ofProcesses(sizes(scenario, 3, 5))
-                .fault(Fault.once("a byte of a database changes", Fault.Kind.PODS, EtcdScenarios::damage).destructive());
+                .fault(Fault.once("a byte of a database changes", Fault.Kind.PODS, EtcdScenarios::damage)
+                        .destructive());
     }
 
     /** The alarm may name any member, or none. */

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import java.time.Duration;
-import java.util.Collections;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -11,8 +9,10 @@ import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.steps.NextSteps;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,7 +108,10 @@ final class RequestSteps {
                 && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
             report(State.Completed, name + " has no effect, because the last request was for " + last.orElseThrow());
         } else if (time.filter(seen.now()::isBefore).isPresent()) {
-            plan = NextSteps.lookingAgain(plan, seen.now(), Collections.min(List.of(time.get(), seen.now().plus(CLOCK_CHECK))));
+            plan = NextSteps.lookingAgain(
+                    plan,
+                    seen.now(),
+                    Collections.min(List.of(time.get(), seen.now().plus(CLOCK_CHECK))));
             report(State.Scheduled, name + " waits for its time");
         } else if (request == Request.REPLACE && !isMember(value)) {
             withoutMember(value, last);

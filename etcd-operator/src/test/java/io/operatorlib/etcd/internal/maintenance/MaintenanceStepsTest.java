@@ -1,13 +1,12 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import java.time.Duration;
-import io.kubernetes.client.openapi.models.V1ContainerStatus;
-import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
-import io.kubernetes.client.openapi.models.V1ContainerState;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1ContainerState;
+import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
+import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -24,6 +23,7 @@ import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +186,9 @@ final class MaintenanceStepsTest {
         var cluster = cluster(",'storage':{'emptyDir':{'sizeLimit':'1Gi'}}", 700, 300);
         assertThat(action(cluster)).isEmpty();
         assertThat(warnings(cluster)).anyMatch(text -> text.endsWith("raise spec.storage.emptyDir.sizeLimit to 3Gi"));
-        assertThat(action(sized(cluster, 700, 100))).as("the log needs room, too").isEmpty();
+        assertThat(action(sized(cluster, 700, 100)))
+                .as("the log needs room, too")
+                .isEmpty();
         assertThat(action(sized(cluster, 500, 100))).isEqualTo("Defragment[db-a]");
     }
 
@@ -239,7 +241,11 @@ final class MaintenanceStepsTest {
         var waiting = new V1ContainerState().waiting(new V1ContainerStateWaiting().reason("CrashLoopBackOff"));
         pod(cluster, "db-a")
                 .getStatus()
-                .containerStatuses(List.of(new V1ContainerStatus().name("etcd").ready(false).restartCount(5).state(waiting)));
+                .containerStatuses(List.of(new V1ContainerStatus()
+                        .name("etcd")
+                        .ready(false)
+                        .restartCount(5)
+                        .state(waiting)));
 
         assertThat(action(cluster).startsWith("Remove")).as(action(cluster)).isEqualTo(removed);
     }

@@ -335,7 +335,8 @@ public final class Caches {
         public boolean isForbidden(ResourceKey key) {
             return !key.namespace().isEmpty()
                     && covering(key.namespace()).stream()
-                            .anyMatch(informer -> !informer.synced() && informer.health().forbidden());
+                            .anyMatch(informer ->
+                                    !informer.synced() && informer.health().forbidden());
         }
 
         /** Tells whether the namespace of this key is watched. */

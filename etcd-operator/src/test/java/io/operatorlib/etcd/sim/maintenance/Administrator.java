@@ -13,21 +13,29 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What the user of a simulated cluster does and sees of its maintenance. */
 record Administrator(Sim sim, TestCluster cluster) {
     static final String RESOURCE = TestCluster.CLUSTERS + "/" + TestCluster.NAME;
 
+    /** The size that the manual recommends for the default quota. */
+    private static final String VOLUME = "5Gi";
+
     /** A cluster that serves. Fault injection begins after that. */
     static Administrator of(Sim sim, int size, boolean volumes, String quota) {
+        return of(sim, size, volumes ? VOLUME : null, quota);
+    }
+
+    /** @param volume the size of each volume; null for members without one */
+    static Administrator of(Sim sim, int size, @Nullable String volume, String quota) {
         var cluster =
                 new TestCluster(sim, TestCluster.shippedRole()).withBudgets().withStorage();
         cluster.editSpec("options", "{\"quotaBackendBytes\":\"" + quota + "\"}");
-        if (volumes) {
-            cluster.createOnVolumes(size);
-        } else {
-            cluster.create(size);
+        if (volume != null) {
+            cluster.volumes(volume, null);
         }
+        cluster.create(size);
         cluster.converges(size);
         sim.pass(Duration.ofSeconds(6)); // the leader has settled
         cluster.injectFaultsFromHere();

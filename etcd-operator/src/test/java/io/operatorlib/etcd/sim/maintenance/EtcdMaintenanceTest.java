@@ -116,6 +116,20 @@ class EtcdMaintenanceTest {
         });
     }
 
+    /** The database of 500Mi and its copy of 200Mi would fit, but not beside etcd's log. */
+    @Test
+    void aVolumeWithoutRoomForTheCopyIsDefragmentedOnlyAfterItHasGrown() {
+        try (var sim = Sim.seeded(1)) {
+            var user = Administrator.of(sim, 3, "1Gi", "2Gi");
+            user.fragment(200, 300);
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(user.databases().attempts()).isZero();
+            assertThat(user.events()).contains("DefragmentationRefused");
+            user.cluster().volumes("3Gi", null);
+            user.awaitPacked();
+        }
+    }
+
     @Test
     void theOnlyMemberWaitsForARequestAndDoesNotCountAsLost() {
         play(1, false, "64Gi", user -> {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>all databases have room: clear the alarm
  *   <li>a defragmentation may make room: defragment the full members
- *   <li>it has not, and the spec allows it: delete the history, and begin again
+ *   <li>it has not, or the data is too large for one, and the spec allows it: delete the history, and begin again
  *   <li>name the edits that help
  * </ol>
  *
@@ -85,10 +85,11 @@ final class NoSpaceSteps {
         boolean inVain = full.stream()
                 .anyMatch(space -> !space.wouldFit()
                         && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
-        if (inVain) {
+        boolean mayCompact = Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull());
+        if (inVain || (mayCompact && record.compacted() == 0 && onlyLessDataCouldBeCopied(full))) {
             long revision =
                     databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
-            return Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull())
+            return mayCompact
                     ? compacted(full.get(0), revision)
                     : blocked(
                             idle(),
@@ -107,6 +108,15 @@ final class NoSpaceSteps {
                 .whyNot(full)
                 .map(why -> blocked(steps, "No space is freed: " + why))
                 .orElseGet(() -> working(steps, "The members are being defragmented"));
+    }
+
+    /** Tells whether nothing prevents the defragmentation of these members but the size of the copy that it writes. */
+    private boolean onlyLessDataCouldBeCopied(List<Space> full) {
+        return !full.isEmpty()
+                && full.stream().allMatch(space -> cluster.obstacle(space).isPresent())
+                && full.stream()
+                        .map(space -> new Space(space.member(), space.size(), 0, space.quota()))
+                        .allMatch(emptied -> cluster.obstacle(emptied).isEmpty());
     }
 
     private NextSteps disarmed(List<Space> spaces) {

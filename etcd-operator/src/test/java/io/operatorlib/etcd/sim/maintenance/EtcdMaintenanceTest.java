@@ -131,6 +131,18 @@ class EtcdMaintenanceTest {
     }
 
     @Test
+    void aFullDatabaseWhoseCopyDoesNotFitItsVolumeIsCompactedFirstIfTheSpecAllowsIt() {
+        try (var sim = Sim.seeded(1)) {
+            var user = Administrator.of(sim, 3, "1Gi", "400Mi");
+            user.databases().write(0, 400 * MIB);
+            user.sees("Ready", "raise spec.storage.persistent.size");
+            assertThat(user.databases().compactions()).isZero();
+            user.edit("{'compactWhenFull':true}");
+            user.awaitPacked();
+        }
+    }
+
+    @Test
     void theOnlyMemberWaitsForARequestAndDoesNotCountAsLost() {
         play(1, false, "64Gi", user -> {
             user.fragment(20_000, 20_000);

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.kubernetes.client.custom.IntOrString;
+import io.kubernetes.client.custom.Quantity;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -33,7 +35,9 @@ final class Immutability {
             Instant.class,
             OffsetDateTime.class,
             LocalDate.class,
-            Duration.class);
+            Duration.class,
+            Quantity.class,
+            IntOrString.class);
 
     /** The JDK does not name these classes. A view counts, because after decoding nothing else refers to its content. */
     private static final Set<Class<?>> UNMODIFIABLE = Stream.of(

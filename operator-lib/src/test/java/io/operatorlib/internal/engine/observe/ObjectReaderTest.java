@@ -3,6 +3,8 @@ package io.operatorlib.internal.engine.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubernetes.client.custom.IntOrString;
+import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.operatorlib.Kind;
@@ -23,6 +25,8 @@ class ObjectReaderTest {
             Map<String, Integer> sizes,
             @Nullable V1EnvVar absent) {}
 
+    record Sized(Quantity size, IntOrString port) {}
+
     record Nested(Map<String, List<String>> groups) {}
 
     record WithModel(V1EnvVar variable) {}
@@ -36,7 +40,7 @@ class ObjectReaderTest {
     private final ObjectReader reader = new ObjectReader(new Codec());
     private final StoredObject stored = StoredObject.of(Json.parse("""
             {"metadata": {"name": "a"}, "data": {"key": "value"},
-             "spec": {"names": ["x"], "groups": {"g": ["y"]}, "variable": {"name": "z"}}}"""));
+             "spec": {"names": ["x"], "groups": {"g": ["y"]}, "variable": {"name": "z"}, "size": "1Gi", "port": 80}}"""));
 
     private <S> Resource<S, Void> read(Class<S> spec) {
         return reader.resource(Kind.of("example.com", "v1", "Thing", spec, Void.class), stored, stored::json);
@@ -45,6 +49,7 @@ class ObjectReaderTest {
     @Test
     void aResourceOfRecordsAndScalarsCanBeShared() {
         assertThat(Immutability.isImmutable(read(Plain.class))).isTrue();
+        assertThat(Immutability.isImmutable(read(Sized.class))).isTrue();
     }
 
     @Test

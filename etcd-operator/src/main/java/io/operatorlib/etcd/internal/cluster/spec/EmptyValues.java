@@ -16,6 +16,14 @@ public final class EmptyValues {
 
     private static final Gson GSON = new Gson();
 
+    /** The JVM creates them anew for each call, which takes longer than decoding the spec. */
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private EmptyValues() {}
 
     public static @Nullable String text(@Nullable String text) {
@@ -36,7 +44,7 @@ public final class EmptyValues {
         if (given == null) {
             return null;
         }
-        var components = given.getClass().getRecordComponents();
+        var components = COMPONENTS.get(given.getClass());
         var values = new Object[components.length];
         boolean changed = false;
         try {
@@ -57,8 +65,8 @@ public final class EmptyValues {
             return removed(inner);
         }
         if (component.getName().equals("storageClassName")) {
-            return value; // as in a claim, an empty name selects volumes without a class, and clusters run on such
-            // volumes
+            // as in a claim, an empty name selects volumes without a class, and clusters run on such volumes
+            return value;
         }
         boolean empty = "".equals(value) || (value instanceof V1Affinity && isEmpty(GSON.toJsonTree(value)));
         return empty && component.getAnnotatedType().isAnnotationPresent(Nullable.class) ? null : value;

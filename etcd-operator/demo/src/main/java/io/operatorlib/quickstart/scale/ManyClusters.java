@@ -1,6 +1,8 @@
 package io.operatorlib.quickstart.scale;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -16,8 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +35,8 @@ public final class ManyClusters {
             new KindRef("etcd.database.coreos.com", "v1", "EtcdCluster", "etcdclusters", true);
     private static final KindRef BACKUPS =
             new KindRef("etcd.database.coreos.com", "v1", "EtcdBackup", "etcdbackups", true);
+    private static final int UNRELATED = Integer.getInteger("unrelated", 0);
+    private static final int UNRELATED_BYTES = 10_000;
     private static final int AT_ONCE = 10;
     private static final int BACKUPS_OF_EACH = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -75,6 +81,7 @@ public final class ManyClusters {
     }
 
     private void run(int clusters, String manifest) throws IOException, InterruptedException {
+        createUnrelated();
         admin.apply(manifest.replace("replicas: 2", "replicas: 1"));
         await("the operator is ready", admin::operatorReady);
         ProcessHandle operator = ProcessHandle.current()
@@ -82,7 +89,7 @@ public final class ManyClusters {
                 .filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .findFirst()
                 .orElseThrow();
-        System.out.println(clusters + " clusters");
+        System.out.println(clusters + " clusters, " + UNRELATED + " unrelated Secrets and ConfigMaps");
 
         Duration before = cpu(operator);
         for (int i = 1; i <= clusters; i++) {
@@ -114,6 +121,18 @@ public final class ManyClusters {
                 "CPU s to add three backup schedules to each",
                 cpu(operator).minus(before).toMillis() / 1e3);
         print("peak resident MiB", status(operator, "VmHWM:") / 1024.0);
+    }
+
+    private void createUnrelated() {
+        var random = new Random(1); // content that a cache cannot compress away
+        var content = new byte[UNRELATED_BYTES];
+        for (int i = 0; i < UNRELATED; i++) {
+            random.nextBytes(content);
+            var kind = BuiltInKinds.of(i % 2 == 0 ? V1Secret.class : V1ConfigMap.class);
+            String data = Base64.getEncoder().encodeToString(content);
+            String object = "{\"metadata\":{\"name\":\"other-" + i + "\"},\"data\":{\"content\":\"" + data + "\"}}";
+            admin.client().create(kind, "default", Json.parse(object), "other");
+        }
     }
 
     private void rest(ProcessHandle operator) throws IOException, InterruptedException {

@@ -36,7 +36,7 @@ class ResourcePagesTest {
             "EtcdCluster", "etcd-operator/configuration.md",
             "EtcdBackup", "etcd-operator/etcdbackup.md",
             "EtcdRestore", "etcd-operator/etcdrestore.md",
-            "PostgresCluster", "contributing/postgres-configuration.md");
+            "PostgresCluster", "postgres-operator/configuration.md");
 
     static Stream<CustomResource> resources() throws IOException {
         var all = new ArrayList<>(CustomResource.in(Checkout.file("etcd-operator/deploy/install.yaml")));

@@ -17,7 +17,6 @@ import testsupport.Checkout;
 
 class PropertiesPageTest {
     private static final Path PAGE = Checkout.file("docs/writing-operators/embed.md");
-    private static final Path NAMESPACES = PAGE.resolveSibling("namespaces.md");
     private static final String METADATA = "/META-INF/spring-configuration-metadata.json";
 
     @Test
@@ -32,7 +31,7 @@ class PropertiesPageTest {
             }
         }
         assertThat(Pattern.compile("(?m)^\\| `(operatorlib\\.[a-z-]+)`")
-                        .matcher(Files.readString(PAGE) + Files.readString(NAMESPACES))
+                        .matcher(Files.readString(PAGE))
                         .results()
                         .map((MatchResult row) -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(declared);

@@ -1,0 +1,51 @@
+# Publishes the manual. In the repository's settings, the source of Pages must be "GitHub Actions".
+name: Site
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency: site
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.11"
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: tools/site build
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          SITE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
+          SITE_REVISION: ${{ github.sha }}
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: target/manual
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      id-token: write
+      pages: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4

@@ -1,0 +1,143 @@
+"""MkDocs hooks that turn pages written for GitHub into a site, so that the pages need no markup of MkDocs."""
+
+import html
+import logging
+import os
+import re
+from pathlib import Path
+from urllib.parse import quote, unquote, urlsplit
+
+from markdown import Extension
+from markdown.treeprocessors import Treeprocessor
+from mkdocs.structure.files import File, InclusionLevel
+from mkdocs.utils import get_relative_url
+
+ROOT = Path(__file__).resolve().parents[2]
+DOCS = ROOT / "docs"
+INDEX = "README.md"
+JAVADOC = os.environ.get("SITE_JAVADOC")
+REVISION = os.environ.get("SITE_REVISION") or "main"
+
+# Most searches come from users, so the contributors' pages rank below theirs.
+CONTRIBUTING_BOOST = 0.2
+
+# A warning of this logger fails a strict build.
+log = logging.getLogger("mkdocs.hooks")
+
+
+def on_config(config):
+    config.nav = navigation()
+    config.mdx_configs["toc"]["slugify"] = github_anchor
+    return config
+
+
+def on_files(files, config):
+    if JAVADOC:
+        for path in sorted(Path(JAVADOC).rglob("*")):
+            # The JDK adds licences in Markdown, which must not become pages.
+            if path.is_file():
+                uri = re.sub(r"\.md$", ".txt", f"javadoc/{path.relative_to(JAVADOC).as_posix()}")
+                files.append(File.generated(config, uri, abs_src_path=str(path)))
+    return files
+
+
+def on_page_markdown(markdown, page, config, files):
+    if page.file.src_uri == INDEX:
+        page.meta["search"] = {"exclude": True}
+    elif page.file.src_uri.startswith("contributing/"):
+        page.meta["search"] = {"boost": CONTRIBUTING_BOOST}
+    others = [each for each in config.markdown_extensions if not isinstance(each, GitHubPage)]
+    config.markdown_extensions = [*others, GitHubPage(page, config, files)]
+    # GitHub ignores what follows a block's language, as in "sh terminal=cluster". MkDocs would not see a block.
+    return re.sub(r"(?m)^( *```\w+) .*$", r"\1", markdown)
+
+
+def navigation():
+    """Returns a section for each heading of the index, with the pages that are linked below it."""
+    sections = [{"Overview": INDEX}]
+    for section in (DOCS / INDEX).read_text(encoding="utf-8").split("\n## ")[1:]:
+        title, _, text = section.partition("\n")
+        pages = re.findall(r"\]\((\w[\w./-]*\.md)\)", text)
+        sections.append({title: list(dict.fromkeys(pages))})
+    if JAVADOC:
+        sections.append({"Javadoc": "javadoc/index.html"})
+    return sections
+
+
+def github_anchor(heading, separator):
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
+
+
+class GitHubPage(Extension):
+    """The Markdown extension for one page."""
+
+    def __init__(self, page, config, files):
+        super().__init__()
+        self.links = RepositoryLinks(page, config, files)
+
+    def extendMarkdown(self, md):
+        # After the headings have anchors (priority 5), and before MkDocs checks the links (0).
+        md.treeprocessors.register(self.links, "repository_links", 2)
+        md.treeprocessors.register(Tables(), "github_tables", 2)
+
+
+class Tables(Treeprocessor):
+    """Unescapes pipes in code as GitHub does, and labels the cells of wide tables for manual.css."""
+
+    def run(self, root):
+        for table in root.iter("table"):
+            for code in table.iter("code"):
+                code.text = (code.text or "").replace("\\|", "|")
+            headings = ["".join(cell.itertext()) for cell in table.iter("th")]
+            if len(headings) > 2:
+                table.set("data-wide", "")
+                for row in table.iter("tr"):
+                    for cell, heading in zip(row.iter("td"), headings):
+                        cell.set("data-heading", heading)
+
+
+class RepositoryLinks(Treeprocessor):
+    """Points links to files outside the manual at GitHub, or at copies if the repository has no URL."""
+
+    def __init__(self, page, config, files):
+        super().__init__()
+        self.source = page.file.src_uri
+        self.config = config
+        self.files = files
+
+    def run(self, root):
+        for link in root.iter("a"):
+            url = urlsplit(link.get("href", ""))
+            if url.scheme or url.netloc or not url.path:
+                continue
+            target = ((DOCS / self.source).parent / unquote(url.path)).resolve()
+            if not target.exists() or not target.is_relative_to(ROOT):
+                log.warning("%s links to %s, which is not in the repository", self.source, url.path)
+            elif not self.is_in_manual(target):
+                link.set("href", self.on_github(target, url.fragment) if self.config.repo_url else self.copy(target))
+
+    def is_in_manual(self, target):
+        file = self.files.get_file_from_path(os.path.relpath(target, DOCS))
+        return file is not None and file.inclusion.is_included()
+
+    def on_github(self, target, fragment):
+        view = "tree" if target.is_dir() else "blob"
+        url = f"{self.config.repo_url.rstrip('/')}/{view}/{REVISION}/{quote(target.relative_to(ROOT).as_posix())}"
+        return f"{url}#{fragment}" if fragment else url
+
+    def copy(self, target):
+        """Adds the text of a file, or the names in a folder, to the site, and returns the link to it."""
+        name = target.relative_to(ROOT).as_posix()
+        uri = f"repository/{name.lstrip('.')}.html"  # web servers hide .github
+        if self.files.get_file_from_path(uri) is None:
+            if target.is_dir():
+                text = "\n".join(sorted(each.name for each in target.iterdir() if each.name != "target"))
+            else:
+                text = target.read_text(encoding="utf-8", errors="replace")
+            content = (
+                '<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
+                f'<title>{html.escape(name)}</title><pre style="white-space: pre-wrap; overflow-wrap: anywhere">'
+                f"<b>{html.escape(name)}</b>\n\n{html.escape(text)}</pre>"
+            )
+            self.files.append(File.generated(self.config, uri, content=content, inclusion=InclusionLevel.INCLUDED))
+        return quote(get_relative_url(uri, self.source))

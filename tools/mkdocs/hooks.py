@@ -4,6 +4,8 @@ import html
 import logging
 import os
 import re
+from collections import Counter
+from functools import partial
 from pathlib import Path
 from urllib.parse import quote, unquote, urlsplit
 
@@ -27,7 +29,6 @@ log = logging.getLogger("mkdocs.hooks")
 
 def on_config(config):
     config.nav = navigation()
-    config.mdx_configs["toc"]["slugify"] = github_anchor
     return config
 
 
@@ -46,6 +47,7 @@ def on_page_markdown(markdown, page, config, files):
         page.meta["search"] = {"exclude": True}
     elif page.file.src_uri.startswith("contributing/"):
         page.meta["search"] = {"boost": CONTRIBUTING_BOOST}
+    config.mdx_configs["toc"]["slugify"] = partial(github_anchor, Counter())
     others = [each for each in config.markdown_extensions if not isinstance(each, GitHubPage)]
     config.markdown_extensions = [*others, GitHubPage(page, config, files)]
     # GitHub ignores what follows a block's language, as in "sh terminal=cluster". MkDocs would not see a block.
@@ -64,8 +66,12 @@ def navigation():
     return sections
 
 
-def github_anchor(heading, separator):
-    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
+def github_anchor(used, heading, separator):
+    """Returns the anchor that GitHub gives a heading. `used` counts the anchors of the page so far."""
+    anchor = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
+    repeats = used[anchor]
+    used[anchor] += 1
+    return f"{anchor}-{repeats}" if repeats else anchor
 
 
 class GitHubPage(Extension):

@@ -36,8 +36,7 @@ extra_css:
   - manual.css
 plugins:
   - search:
-      # The stemmer lets "defragment" find "defragmentation".
-      pipeline: [stemmer, stopWordFilter, trimmer]
+      # Also splits names such as spec.size and Plan.apply(object) into words.
       separator: '[\s\-,:!=\[\]()"`/]+|\.(?!\d)|&[lg]t;'
 markdown_extensions:
   - pymdownx.highlight

@@ -668,7 +668,7 @@ spec:
                   snapshotCount:
                     type: integer
                     format: int64
-                    description: "Number of committed transactions after which etcd writes a snapshot to disk and truncates its log. A higher number needs more memory, and gives slow members more time to catch up. Default: 10000, or 100000 before etcd 3.6."
+                    description: "Number of committed transactions after which etcd writes a snapshot to disk and truncates its log. A higher number needs more memory, and gives slow members more time to catch up. Default: 10000."
                     minimum: 100
                   heartbeatIntervalMillis:
                     type: integer

@@ -51,8 +51,7 @@ public record ClusterOptions(
 
         @Description(
                 "Number of committed transactions after which etcd writes a snapshot to disk and truncates its log. A"
-                        + " higher number needs more memory, and gives slow members more time to catch up. Default: 10000, or"
-                        + " 100000 before etcd 3.6.")
+                        + " higher number needs more memory, and gives slow members more time to catch up. Default: 10000.")
         @Minimum(100)
         @Nullable
         Long snapshotCount,

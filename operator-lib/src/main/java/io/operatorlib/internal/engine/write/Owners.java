@@ -69,8 +69,8 @@ final class Owners {
         }
         String remedy = "leave out the owner reference, and delete the object with a finalizer";
         if (!target.kind().namespaced()) {
-            throw new IllegalArgumentException(target.kind().kind() + " is cluster-scoped, and Kubernetes deletes"
-                    + " cluster-scoped objects whose owner is in a namespace: " + remedy);
+            throw new IllegalArgumentException(target.kind().kind() + " is cluster-scoped, and Kubernetes never"
+                    + " deletes cluster-scoped objects whose owner is in a namespace: " + remedy);
         }
         if (!target.key().namespace().equals(resource.namespace())) {
             throw new StepRefusedException(

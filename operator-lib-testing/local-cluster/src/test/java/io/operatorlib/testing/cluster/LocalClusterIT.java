@@ -170,11 +170,12 @@ class LocalClusterIT {
     void readinessFollowsTheProbeAndALivenessProbeRestarts() {
         pod(
                 "probed",
-                "touch /tmp/alive; sleep 0.2; touch /tmp/ready; echo made; exec sleep 1000",
+                ": > /tmp/probes; sleep 0.2; touch /tmp/ready; echo made; exec sleep 1000",
                 """
-                "readinessProbe": {"exec": {"command": ["test", "-e", "/tmp/ready"]}, "periodSeconds": 1},
-                "livenessProbe": {"exec": {"command": ["test", "-e", "/tmp/dead"]}, "periodSeconds": 1,
-                    "initialDelaySeconds": 2, "failureThreshold": 1}
+                "readinessProbe": {"exec": {"command": ["sh", "-c", "test -e /tmp/ready && printf x >> /tmp/probes"]},
+                    "periodSeconds": 1, "timeoutSeconds": 30},
+                "livenessProbe": {"exec": {"command": ["sh", "-c", "! grep -q xxx /tmp/probes"]}, "periodSeconds": 1,
+                    "timeoutSeconds": 30, "initialDelaySeconds": 2, "failureThreshold": 1}
                 """,
                 "\"terminationGracePeriodSeconds\": 0");
         awaitReady("probed");

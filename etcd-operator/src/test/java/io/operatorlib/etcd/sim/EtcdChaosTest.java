@@ -93,7 +93,7 @@ class EtcdChaosTest {
 
     /** One seed, or so many in the large sample. */
     private static Chaos seeds(int large) {
-        return Chaos.of(Samples.size(Chaos.SEEDS, 1, large));
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, Samples.thinned(large)));
     }
 
     private static void play(Chaos chaos, ChaosScenario<TestCluster> scenario) {

@@ -39,7 +39,7 @@ public final class Kernel {
     private static final int CALLS_AFTER_CRASH = 200;
 
     /** Real time without a step after which an actor counts as blocked: a loaded machine can pause for seconds. */
-    private static final Duration STUCK = Duration.ofSeconds(30);
+    private static final Duration STUCK = Duration.ofSeconds(Long.getLong("operatorlib.sim.stuckSeconds", 30));
 
     /** The deadline of a wait without a timeout. */
     static final long NEVER = Long.MAX_VALUE;

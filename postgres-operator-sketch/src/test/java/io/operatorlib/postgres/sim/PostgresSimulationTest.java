@@ -123,8 +123,9 @@ class PostgresSimulationTest {
     private void withFault(String name, Consumer<TestCluster> story) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Scenario run = sim -> tell(sim, story);
-            FaultReport runs =
-                    Samples.LARGE ? CrashPoints.of(name, seed, EVERY, run) : CrashPoints.sample(name, seed, EVERY, run);
+            FaultReport runs = Samples.LARGE && !Samples.THIN
+                    ? CrashPoints.of(name, seed, EVERY, run)
+                    : CrashPoints.sample(name, seed, EVERY, run);
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

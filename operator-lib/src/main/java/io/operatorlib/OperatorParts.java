@@ -71,7 +71,8 @@ abstract class OperatorParts {
     abstract @Nullable Shard shard();
 
     /** The election as it was set. A shard always has one. */
-    private @Nullable LeaderElection chosenElection() {
+    @Nullable
+    LeaderElection chosenElection() {
         return election() == null && shard() != null ? LeaderElection.lease(name()) : election();
     }
 
@@ -115,7 +116,7 @@ abstract class OperatorParts {
                 .orElse(crd);
     }
 
-    private RequiredPermissions permissions() {
+    RequiredPermissions permissions() {
         var permissions = RequiredPermissions.of(crds(), policy(), controllers());
         options().forEach(each -> each.addPermissions(permissions));
         if (!namespaceLabels().isEmpty()) {

@@ -5,6 +5,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.Remembered;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,6 +114,11 @@ public final class Observed<S, T> {
     public Optional<T> status() {
         reads.readChanging();
         return Optional.ofNullable(resource.status());
+    }
+
+    /** The value that a plan has {@linkplain Plan#remember remembered} under this key. */
+    public Optional<String> remembered(String key) {
+        return Optional.ofNullable(meta().annotations().get(Remembered.annotation(key)));
     }
 
     /** Tells whether the resource is being deleted. */
@@ -264,7 +270,7 @@ public final class Observed<S, T> {
         return now;
     }
 
-    /** A random number for this observation, from which a reconciler can make a new name or a password. */
+    /** A random number for this observation, from which a reconciler can make a new name. For a password, use {@link Plan#generate}. */
     public long nonce() {
         reads.readChanging();
         return nonce;
@@ -381,20 +387,31 @@ public final class Observed<S, T> {
 
         /** Marks the resource as being deleted. */
         public Builder<S, T> deleting() {
+            return withMeta(resource.meta().annotations(), now);
+        }
+
+        /** Adds a value that an earlier plan has {@linkplain Plan#remember remembered}. */
+        public Builder<S, T> remembered(String key, String value) {
+            var annotations = new LinkedHashMap<>(resource.meta().annotations());
+            annotations.put(Remembered.annotation(key), value);
+            return withMeta(annotations, resource.meta().deletionTimestamp());
+        }
+
+        private Builder<S, T> withMeta(Map<String, String> annotations, @Nullable Instant deletion) {
             Meta meta = resource.meta();
-            var deleted = new Meta(
+            var changed = new Meta(
                     meta.namespace(),
                     meta.name(),
                     meta.uid(),
                     meta.resourceVersion(),
                     meta.generation(),
                     meta.labels(),
-                    meta.annotations(),
+                    annotations,
                     meta.owners(),
                     meta.finalizers(),
                     meta.creationTimestamp(),
-                    now);
-            resource = new Resource<>(deleted, resource.spec(), resource.status());
+                    deletion);
+            resource = new Resource<>(changed, resource.spec(), resource.status());
             return this;
         }
 

@@ -1,6 +1,8 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,6 +88,67 @@ public record Plan<T>(
      */
     public Plan<T> apply(KubernetesObject object) {
         return then(new Step.Apply(built(object)));
+    }
+
+    /** Applies a Deployment, StatefulSet or DaemonSet, or runs a Job, so that the rollout can become complete. */
+    public Plan<T> apply(Rollout rollout) {
+        return rollout.addedTo(this);
+    }
+
+    /**
+     * Creates a Secret with random values, unless it exists, and {@linkplain #remember remembers} that. A value is never
+     * generated twice: if the Secret is deleted, the step fails with the reason {@code SecretLost}.
+     */
+    public Plan<T> generate(GeneratedSecret secret) {
+        return then(new Step.Generate(secret));
+    }
+
+    /**
+     * Stores a value in an annotation of the resource, once the steps before have succeeded. Every later observation has it in
+     * {@link Observed#remembered}, also after a crash. It stays until a plan changes or {@linkplain #forget forgets} it.
+     *
+     * <pre>{@code
+     * return seen.remembered("welcomed").isPresent() ? plan : plan.run(new SendWelcome()).remember("welcomed", "yes");
+     * }</pre>
+     *
+     * <p>If the kind is not one of the operator's CRDs, declare the verb {@code patch}:
+     * {@link ControllerOptions#plansMay(ObjectKind, String...)}.
+     *
+     * @param key at most 63 letters, digits, {@code -}, {@code _} and {@code .}
+     * @param value at most 4,096 characters, which every reader of the resource can see
+     */
+    public Plan<T> remember(String key, String value) {
+        return then(new Step.Remember(key, Objects.requireNonNull(value)));
+    }
+
+    /** Removes a {@linkplain #remember remembered} value. */
+    public Plan<T> forget(String key) {
+        return then(new Step.Remember(key, null));
+    }
+
+    /**
+     * Deletes the owned objects that the controller has applied before, and that no step of this plan names. Volume claims,
+     * volumes and namespaces stay: only {@link #prune(Class)} deletes them. Make this the last step, so that nothing is deleted
+     * before its replacement exists.
+     */
+    public Plan<T> prune() {
+        return then(new Step.Prune(null));
+    }
+
+    /** As {@link #prune()}, for the objects of one built-in kind, which may also be that of volume claims. */
+    public Plan<T> prune(Class<? extends KubernetesObject> type) {
+        KindRef kind = BuiltInKinds.of(type);
+        return prune(UntypedKind.of(kind.apiVersion(), kind.kind()));
+    }
+
+    /** As {@link #prune(Class)}, for any kind. */
+    public Plan<T> prune(ObjectKind<?> kind) {
+        return then(new Step.Prune(Objects.requireNonNull(kind)));
+    }
+
+    /** Leaves an object as it is, and protects it from {@linkplain #prune() pruning}. Only its kind, namespace and name count. */
+    public Plan<T> keep(KubernetesObject object) {
+        return then(new Step.Keep(object));
     }
 
     /** Changes an observed object by a JSON merge patch; a null value removes a field. */
@@ -193,6 +256,35 @@ public record Plan<T>(
     }
 
     /**
+     * Like {@link #and}, but a failure in the other plan does not stop the steps that follow it. The failure is still reported
+     * and retried, and the finalizers of a deleted resource stay until it ends.
+     *
+     * <pre>{@code
+     * return Plan.of(status).independently(monitoring(seen)).independently(ingress(seen)).and(server(seen));
+     * }</pre>
+     */
+    public Plan<T> independently(Plan<? extends T> other) {
+        List<Step> group = other.steps.isEmpty() ? List.of() : List.of(new Step.Independent(other.steps));
+        return and(new Plan<T>(other.status, group, other.conditions, other.notes, other.finalizers, other.requeueAfter));
+    }
+
+    /**
+     * Like {@link #and} if {@code ready} is true. Otherwise the other plan waits: it writes and reports nothing, its objects are
+     * not {@linkplain #prune() pruned}, and its finalizers are kept.
+     *
+     * <pre>{@code
+     * return plan.apply(migration).when(migration.complete(), server(seen));
+     * }</pre>
+     */
+    public Plan<T> when(boolean ready, Plan<? extends T> other) {
+        if (ready) {
+            return and(other);
+        }
+        List<Step> waiting = List.of(new Step.Waiting(other.steps));
+        return and(new Plan<T>(null, waiting, List.of(), List.of(), other.finalizers, Optional.empty()));
+    }
+
+    /**
      * Reports a condition in the status; replaces an earlier one of the same type.
      *
      * @throws IllegalArgumentException if the API server would refuse it, for example because its reason is a sentence
@@ -287,7 +379,7 @@ public record Plan<T>(
         return all;
     }
 
-    private static KubernetesObject built(KubernetesObject object) {
+    static <O extends KubernetesObject> O built(O object) {
         var meta = object.getMetadata();
         if (meta == null || meta.getName() == null) {
             throw new IllegalArgumentException("an object to create or apply needs metadata.name: " + object);

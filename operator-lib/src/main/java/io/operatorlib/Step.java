@@ -1,11 +1,13 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.kube.Remembered;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One step of a {@link Plan}. */
+/** One step of a {@link Plan}. Later releases may add kinds of steps, so a switch needs a default. */
 public sealed interface Step {
 
     /** Creates an object that must not exist yet; where it does, the step fails with {@code AlreadyExists}. */
@@ -39,6 +41,45 @@ public sealed interface Step {
     /** Runs an {@link ExternalAction}. */
     @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
     record Perform(Act act) implements Step {}
+
+    /** Like {@link Apply}, for a rollout that is {@link Rollout#autoscaled} or {@link Rollout#replaceable}. */
+    record ApplyWorkload(KubernetesObject object, boolean autoscaled, boolean replaceable) implements Step {}
+
+    /** Creates a Secret once: see {@link Plan#generate}. */
+    record Generate(GeneratedSecret secret) implements Step {
+        public Generate {
+            if (secret.keys().isEmpty()) {
+                throw new IllegalArgumentException(secret + " has nothing to generate: add .password(key)");
+            }
+        }
+    }
+
+    /** Stores a value on the resource, or removes it if it is null: see {@link Plan#remember}. */
+    record Remember(String key, @Nullable String value) implements Step {
+        public Remember {
+            Remembered.check(key, value);
+        }
+    }
+
+    /** Deletes the children of a kind that the plan does not contain; for null, see {@link Plan#prune()}. */
+    record Prune(@Nullable ObjectKind<?> kind) implements Step {}
+
+    /** Writes nothing, but protects an object from pruning. */
+    record Keep(KubernetesObject object) implements Step {}
+
+    /** Steps whose failure does not stop the steps after them. */
+    record Independent(List<Step> steps) implements Step {
+        public Independent {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /** Steps that are not carried out yet. Their objects are not pruned. */
+    record Waiting(List<Step> steps) implements Step {
+        public Waiting {
+            steps = List.copyOf(steps);
+        }
+    }
 
     /** An observed object. */
     record Target(Class<? extends KubernetesObject> type, ResourceKey key, String uid) {}

@@ -77,7 +77,7 @@ final class KeyReconciler<S, T> {
                 state.repeatedWrites,
                 context.managers,
                 context.applier(controller));
-        var runner = new StepRunner<>(controller, context.codec, context.caches, writer);
+        var runner = new StepRunner<>(controller, context.codec, context.caches, writer, scheduler);
         this.executor = new PlanExecutor<>(controller, runner, writer, state.poller, scheduler);
         this.status = new StatusWriter<>(controller, context.codec, context.caches, writer, scheduler);
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 /**
  * A 64-bit hash of a JSON value, independent of the order of members. Two different values have the same hash with a
  * probability of 2⁻⁶⁴. It is not cryptographic: collisions are easy to construct, so it must not protect anything.
+ * The revisions of rollouts store its results, so the algorithm must not change.
  */
 public final class Fingerprint {
     private static final long OBJECT =

@@ -43,6 +43,13 @@ public final class Names {
         }
     }
 
+    /** Demands the part of a qualified name that follows the slash. */
+    static void requireWord(String what, String name) {
+        if (name.length() > LONGEST_LABEL || !WORD.matcher(name).matches()) {
+            throw invalid(what, name, "letters, digits, '-', '_' and '.'", LONGEST_LABEL);
+        }
+    }
+
     /** Demands printable characters, as the name of a field manager has. */
     public static void requirePrintable(String what, String name) {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {

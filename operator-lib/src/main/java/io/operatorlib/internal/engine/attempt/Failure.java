@@ -8,6 +8,7 @@ import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.Texts;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Why a reconcile attempt failed.
@@ -49,6 +50,18 @@ public record Failure(String step, String reason, String message, Duration atLea
     /** Tells whether a retry is useless until something observed has changed. */
     public boolean terminal() {
         return atLeast.compareTo(UPON_CHANGE) >= 0;
+    }
+
+    /** The first of several failures of one plan. Its message counts the others, and the earliest retry of all applies. */
+    public static Failure first(List<Failure> all) {
+        Failure first = all.get(0);
+        if (all.size() == 1) {
+            return first;
+        }
+        String others = "; also failed: " + all.get(1).step + " with " + all.get(1).reason
+                + (all.size() > 2 ? ", and " + (all.size() - 2) + " more" : "");
+        Duration atLeast = all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow();
+        return new Failure(first.step, first.reason, first.message + others, atLeast);
     }
 
     /** The same failure, to be retried after the back-off alone. */

@@ -13,7 +13,7 @@ public final class FailureCauses {
     /** The beginning of a step that runs an external action. */
     public static final String PERFORM = "Perform ";
 
-    private static final List<String> WRITES = List.of("Create ", "Apply ", "Patch ", "Delete ");
+    private static final List<String> WRITES = List.of("Create ", "Apply ", "Patch ", "Delete ", "Generate ");
 
     /** Kubernetes has no reason of its own for an immutable field, only these words in the messages of its validation. */
     private static final Pattern IMMUTABLE = Pattern.compile(
@@ -51,6 +51,7 @@ public final class FailureCauses {
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
+            case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;
             default -> unlisted(reason);
         };
     }

@@ -14,6 +14,15 @@ public final class StepRefusedException extends RuntimeException {
     /** Another client changes the object back after each write. */
     public static final String REVERTED = "FieldConflict";
 
+    /** The operator lacks a permission that its author has to declare. */
+    public static final String FORBIDDEN = "Forbidden";
+
+    /** A generated Secret, or one of its values, no longer exists. */
+    public static final String SECRET_LOST = "SecretLost";
+
+    /** The object can be created only when its predecessor is gone. */
+    public static final String REPLACING = "Replacing";
+
     private static final long serialVersionUID = 1;
 
     private final String reason;
@@ -26,7 +35,7 @@ public final class StepRefusedException extends RuntimeException {
 
     /** Tells whether the step is only delayed, so that later steps which add objects need not wait for it. */
     public boolean heldBack() {
-        return reason.equals(UNSTABLE) || reason.equals(REVERTED);
+        return reason.equals(UNSTABLE) || reason.equals(REVERTED) || reason.equals(REPLACING);
     }
 
     /** The reason for the condition {@code Reconciled}. */

@@ -9,8 +9,12 @@ import io.operatorlib.internal.kube.ObjectRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** An object that a plan creates or applies, as it is sent to the API server. */
-record DesiredObject(ObjectRef target, JsonObject json) {
+/**
+ * An object that a plan creates or applies, as it is sent to the API server.
+ *
+ * @param version the only resource version to which it may be applied; empty for any
+ */
+record DesiredObject(ObjectRef target, JsonObject json, String version) {
     /**
      * Completes an object of a plan.
      *
@@ -31,7 +35,12 @@ record DesiredObject(ObjectRef target, JsonObject json) {
         }
         var target = new ObjectRef(kind, Json.key(json));
         Owners.checkScope(target, json, resource);
-        return new DesiredObject(target, json);
+        return new DesiredObject(target, json, "");
+    }
+
+    /** The same object, which contains a value of the live one, and so must not reach a later version. */
+    DesiredObject onlyFor(JsonObject live) {
+        return new DesiredObject(target, json, Json.resourceVersion(live));
     }
 
     /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
@@ -50,7 +59,11 @@ record DesiredObject(ObjectRef target, JsonObject json) {
     JsonObject requiring(String field, String value) {
         var guarded = new JsonObject();
         guarded.asMap().putAll(json.asMap());
-        guarded.add("metadata", Json.with(Json.object(json, "metadata"), field, new JsonPrimitive(value)));
+        JsonObject meta = Json.with(Json.object(json, "metadata"), field, new JsonPrimitive(value));
+        if (!version.isEmpty()) {
+            meta.addProperty("resourceVersion", version);
+        }
+        guarded.add("metadata", meta);
         return guarded;
     }
 }

@@ -26,8 +26,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Carries out a plan.
@@ -35,6 +37,7 @@ import java.util.Set;
  * <p><b>Flow.</b> Add missing finalizers → the steps in order → if the resource is being deleted, remove the finalizers
  * that the plan no longer names. The first failure ends it, with one exception: if the API server does not serve the kind
  * of an object, or if the object is {@linkplain UnstableObjects held back}, further objects are created and applied before it ends.
+ * A failure among {@linkplain Step.Independent independent} steps ends only those.
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last
  * one. Permission to write is checked before each step. Only finalizers that the controller declares are changed.
@@ -94,7 +97,7 @@ public final class PlanExecutor<S, T> {
     public record PlannedAction(ExternalAction action, int number, boolean deleting) {
         private static List<PlannedAction> in(Plan<?> plan, boolean deleting) {
             var counts = new HashMap<ExternalAction, Integer>();
-            return plan.steps().stream()
+            return active(plan.steps())
                     .filter(Step.Perform.class::isInstance)
                     .map(step -> DeprecatedTypes.actionOf((Step.Perform) step))
                     .map(action -> new PlannedAction(action, counts.merge(action, 1, Integer::sum), deleting))
@@ -105,60 +108,28 @@ public final class PlanExecutor<S, T> {
     /** Carries out a plan; the result says how far it came. */
     public ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
             throws InterruptedException {
-        var effects = new ArrayList<String>();
-        var planned = plan.steps().stream().map(runner::describe).toList();
-        String current = FINALIZERS;
-        Optional<Skipped> skipped = Optional.empty();
-        var actions = new Actions(from, plan);
-        End end;
-        try {
-            if (addFinalizers(attempt, from, plan)) {
-                effects.add(current);
-            }
-            for (int i = 0; i < planned.size(); i++) {
-                Step step = plan.steps().get(i);
-                if (skipped.isPresent() && !adds(step)) {
-                    break;
-                }
-                current = planned.get(i);
-                attempt.begin(current);
-                attempt.checkMayWrite();
-                try {
-                    if (step instanceof Step.Perform ? actions.run(attempt, step) : runner.run(attempt, step, from)) {
-                        effects.add(current);
-                    }
-                } catch (KindNotServedException e) {
-                    skipped = Optional.of(Skipped.and(skipped, current, e));
-                } catch (StepRefusedException e) {
-                    if (!e.heldBack()) {
-                        throw e;
-                    }
-                    skipped = Optional.of(Skipped.and(skipped, current, e));
-                }
-            }
-            if (skipped.isPresent()) {
-                current = skipped.get().step();
-                throw skipped.get().why();
-            }
-            current = FINALIZERS;
-            if (removeFinalizers(attempt, from, plan)) {
-                effects.add(current);
-            }
-            end = new End.Done(plan.requeueAfter(), attempt.repeatAfter());
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (StaleObservationException | LeadershipLostException e) {
-            end = new End.Stale(String.valueOf(e.getMessage()));
-        } catch (Exception e) {
-            scheduler.caught(current + " for " + attempt.key(), e);
-            end = new End.Failed(Failure.of(current, e));
-        }
-        return new ReconcileResult(end, Optional.of(from.meta()), planned, effects);
+        return new Execution(attempt, from, plan).result();
+    }
+
+    /** The steps that can have an effect, in order. */
+    private static Stream<Step> active(List<Step> steps) {
+        return steps.stream()
+                .filter(step -> !isPassive(step))
+                .flatMap(step -> step instanceof Step.Independent group ? active(group.steps()) : Stream.of(step));
+    }
+
+    private static boolean isPassive(Step step) {
+        return step instanceof Step.Keep || step instanceof Step.Waiting;
     }
 
     /** The first step that was skipped. If that was for its kind, the exception names all kinds that are not served. */
-    private record Skipped(String step, RuntimeException why) {
-        static Skipped and(Optional<Skipped> before, String step, RuntimeException why) {
+    private record Skipped(String step, Exception why) {
+        static boolean isReason(Exception why) {
+            return why instanceof KindNotServedException
+                    || (why instanceof StepRefusedException refused && refused.heldBack());
+        }
+
+        static Skipped and(Optional<Skipped> before, String step, Exception why) {
             return before.map(first -> first.why() instanceof KindNotServedException kinds
                                     && why instanceof KindNotServedException more
                             ? new Skipped(first.step(), kinds.and(more))
@@ -169,38 +140,110 @@ public final class PlanExecutor<S, T> {
 
     /** Tells whether a step can be carried out although objects before it are missing: it takes nothing away. */
     private static boolean adds(Step step) {
-        return step instanceof Step.Create || step instanceof Step.Apply;
+        return step instanceof Step.Create || step instanceof Step.Apply || step instanceof Step.Generate
+ || (step instanceof Step.ApplyWorkload workload && !workload.replaceable());
     }
 
-    /** The external actions of one plan, in order. */
-    private final class Actions {
-        private final ResourceKey key;
+    /** One run through a plan. */
+    private final class Execution {
+        private final ReconcileAttempt attempt;
         private final Snapshot<S, T> from;
-        private final List<PlannedAction> planned;
-        private int next;
+        private final Plan<T> plan;
+        private final List<PlannedAction> actions;
+        private final Map<ExternalAction, Integer> begun = new HashMap<>();
+        private final List<String> effects = new ArrayList<>();
+        private final List<Failure> failures = new ArrayList<>();
 
-        Actions(Snapshot<S, T> from, Plan<T> plan) {
-            this.key = from.key();
+        Execution(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) {
+            this.attempt = attempt;
             this.from = from;
-            this.planned = PlannedAction.in(plan, from.meta().deleting());
+            this.plan = plan;
+            this.actions = PlannedAction.in(plan, from.meta().deleting());
         }
 
-        /** Runs the next action, unless it has succeeded already and only its effect does not show yet. */
-        boolean run(ReconcileAttempt attempt, Step step) throws Exception {
-            PlannedAction action = planned.get(next++);
-            Duration wait = listener.untilRepeat(key, action);
+        ReconcileResult result() throws InterruptedException {
+            var planned = active(plan.steps()).map(runner.targets()::describe).toList();
+            return new ReconcileResult(end(), Optional.of(from.meta()), planned, effects);
+        }
+
+        private End end() throws InterruptedException {
+            try {
+                if (addFinalizers(attempt, from, plan)) {
+                    effects.add(FINALIZERS);
+                }
+                runInOrder(plan.steps(), false);
+                if (failures.isEmpty() && removeFinalizers(attempt, from, plan)) {
+                    effects.add(FINALIZERS);
+                }
+            } catch (StaleObservationException | LeadershipLostException e) {
+                return new End.Stale(String.valueOf(e.getMessage()));
+            } catch (RuntimeException e) {
+                failed(FINALIZERS, e);
+            }
+            if (failures.isEmpty()) {
+                return new End.Done(plan.requeueAfter(), attempt.repeatAfter());
+            }
+            return new End.Failed(Failure.first(failures));
+        }
+
+        /** @param afterSkipped whether a step before these was skipped */
+        private void runInOrder(List<Step> steps, boolean afterSkipped) throws InterruptedException {
+            Optional<Skipped> skipped = Optional.empty();
+            for (Step step : steps) {
+                boolean onlyAdding = afterSkipped || skipped.isPresent();
+                if (step instanceof Step.Independent group) {
+                    runInOrder(group.steps(), onlyAdding);
+                } else if (!isPassive(step)) {
+                    if (onlyAdding && !adds(step)) {
+                        break;
+                    }
+                    String name = runner.targets().describe(step);
+                    try {
+                        run(step, name);
+                    } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
+                        throw e;
+                    } catch (Exception e) {
+                        if (!Skipped.isReason(e)) {
+                            failed(name, e);
+                            return;
+                        }
+                        skipped = Optional.of(Skipped.and(skipped, name, e));
+                    }
+                }
+            }
+            skipped.ifPresent(first -> failed(first.step(), first.why()));
+        }
+
+        private void run(Step step, String name) throws Exception {
+            attempt.begin(name);
+            attempt.checkMayWrite();
+            if (step instanceof Step.Perform action ? perform(action) : runner.run(attempt, step, plan.steps(), from)) {
+                effects.add(name);
+            }
+        }
+
+        /** Runs an action, unless it has succeeded already and only its effect does not show yet. */
+        private boolean perform(Step.Perform step) throws Exception {
+            ExternalAction external = DeprecatedTypes.actionOf(step);
+            var action = new PlannedAction(external, begun.merge(external, 1, Integer::sum), from.meta().deleting());
+            Duration wait = listener.untilRepeat(from.key(), action);
             if (!wait.isZero()) {
                 attempt.repeatAfter(wait);
                 return false;
             }
-            listener.actionBegins(key);
+            listener.actionBegins(from.key());
             try {
-                runner.run(attempt, step, from);
+                runner.run(attempt, step, plan.steps(), from);
             } finally {
-                listener.actionEnds(key);
+                listener.actionEnds(from.key());
             }
-            listener.actionDone(key, action, planned);
+            listener.actionDone(from.key(), action, actions);
             return true;
+        }
+
+        private void failed(String step, Exception why) {
+            scheduler.caught(step + " for " + attempt.key(), why);
+            failures.add(Failure.of(step, why));
         }
     }
 

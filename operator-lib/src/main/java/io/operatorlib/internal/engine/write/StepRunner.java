@@ -1,38 +1,39 @@
 package io.operatorlib.internal.engine.write;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
-import io.operatorlib.ModelKind;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
-import java.util.HashMap;
+import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.spi.Scheduler;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out one step of a plan, unless it would change nothing.
@@ -49,9 +50,12 @@ public final class StepRunner<S, T> {
     private final Caches caches;
     private final Writer writer;
     private final Applier applier;
-    private final Map<Class<?>, KindRef> declared = new HashMap<>();
+    private final StepTargets targets;
+    private final Pruner pruner;
+    private final SecretGenerator<S, T> secrets;
+    private final WorkloadApplier<S, T> workloads;
 
-    public StepRunner(Controller<S, T> controller, Codec codec, Caches caches, Writer writer) {
+    public StepRunner(Controller<S, T> controller, Codec codec, Caches caches, Writer writer, Scheduler scheduler) {
         this.controller = controller;
         this.handlers = DeprecatedTypes.handlersOf(controller);
         this.codec = codec;
@@ -63,88 +67,42 @@ public final class StepRunner<S, T> {
                 .filter(object -> object.uid().equals(uid))
                 .isPresent();
         this.applier = new Applier(writer, new Owners(primary, writer.managers(), writer.applier(), exists));
-        selections()
-                .forEach(selection -> selection
-                        .kind()
-                        .filter(ModelKind.class::isInstance)
-                        .ifPresent(kind -> declared.put(selection.type(), KindRef.of(kind))));
+        this.targets = new StepTargets(controller, caches);
+        this.pruner = new Pruner(controller, this, targets, caches, writer);
+        this.secrets = new SecretGenerator<>(this, writer, scheduler::random);
+        this.workloads = new WorkloadApplier<>(this, writer);
     }
 
-    private Stream<Selection<?, ?>> selections() {
-        return Stream.concat(
-                controller.owned().stream(), controller.watched().stream().map(Controller.Watched::selection));
-    }
-
-    /** A short description of a step that is the same in each attempt, for log, status and metrics. */
-    public String describe(Step step) {
-        if (step instanceof Step.Create create) {
-            return "Create " + named(create.object());
-        }
-        if (step instanceof Step.Apply apply) {
-            return "Apply " + named(apply.object());
-        }
-        if (step instanceof Step.Patch patch) {
-            return "Patch " + named(patch.target());
-        }
-        if (step instanceof Step.PatchItems patch) {
-            return "Patch " + named(patch.target());
-        }
-        if (step instanceof Step.Delete delete) {
-            return "Delete " + named(delete.target());
-        }
-        if (step instanceof Step.DeleteWithPropagation delete) {
-            return "Delete " + named(delete.target());
-        }
-        return FailureCauses.PERFORM + DeprecatedTypes.actionOf((Step.Perform) step);
-    }
-
-    private String named(KubernetesObject object) {
-        return kind(object).map(KindRef::kind).orElse(object.getClass().getSimpleName()) + " "
-                + object.getMetadata().getName();
-    }
-
-    private String named(Step.Target target) {
-        return kind(target).map(KindRef::kind).orElse("object") + " "
-                + target.key().name();
-    }
-
-    private Optional<KindRef> kind(KubernetesObject object) {
-        return Optional.ofNullable(declared.get(object.getClass())).or(() -> ObjectCodec.kindOf(object));
-    }
-
-    /**
-     * The kind of an observed object. Where several kinds have the same class, the object is looked up in their caches;
-     * empty if it is there no more.
-     */
-    private Optional<KindRef> kind(Step.Target target) {
-        return Optional.ofNullable(declared.get(target.type()))
-                .or(() -> BuiltInKinds.find(target.type()))
-                .or(() -> selections()
-                        .filter(selection -> selection.type() == (Class<?>) target.type())
-                        .map(KindRef::of)
-                        .filter(kind -> caches.holding(kind).stream()
-                                .flatMap(cache -> cache.get(target.key()).stream())
-                                .anyMatch(object -> object.uid().equals(target.uid())))
-                        .findFirst())
-                .or(() -> Optional.of(KindRef.of(controller.kind()))
-                        .filter(own -> caches.of(own)
-                                .get(target.key())
-                                .filter(resource -> resource.uid().equals(target.uid()))
-                                .isPresent()));
+    StepTargets targets() {
+        return targets;
     }
 
     /**
      * Carries out a step, and tells whether it changed something.
      *
+     * @param plan all steps of its plan
      * @throws StaleObservationException if the cluster has changed since the observation
      * @throws Exception if it failed
      */
-    boolean run(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) throws Exception {
+    boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
         if (step instanceof Step.Create create) {
-            return create(attempt, create.object(), from);
+            return create(attempt, create.object(), desired(create.object(), from), from);
         }
         if (step instanceof Step.Apply apply) {
-            return apply(attempt, apply.object(), from);
+            DesiredObject desired = desired(apply.object(), from);
+            return apply(attempt, apply.object(), desired, live(attempt, desired.target()), from);
+        }
+        if (step instanceof Step.ApplyWorkload apply) {
+            return workloads.apply(attempt, apply, from);
+        }
+        if (step instanceof Step.Generate generate) {
+            return secrets.generate(attempt, generate.secret(), from);
+        }
+        if (step instanceof Step.Remember remember) {
+            return remember(attempt, remember.key(), remember.value(), from);
+        }
+        if (step instanceof Step.Prune prune) {
+            return pruner.prune(attempt, prune, plan, from.meta());
         }
         if (step instanceof Step.Patch patch) {
             return patch(attempt, patch.target(), patch.patch(), false, from);
@@ -161,8 +119,8 @@ public final class StepRunner<S, T> {
         return perform(attempt, DeprecatedTypes.actionOf((Step.Perform) step), from);
     }
 
-    private DesiredObject desired(KubernetesObject object, Snapshot<S, T> from) {
-        KindRef kind = kind(object)
+    DesiredObject desired(KubernetesObject object, Snapshot<S, T> from) {
+        KindRef kind = targets.kind(object)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the kind of a " + object.getClass().getSimpleName()
                                 + " is not known: set its apiVersion and kind, or declare the class with"
@@ -170,8 +128,7 @@ public final class StepRunner<S, T> {
         return DesiredObject.of(writer.client().located(kind), ObjectCodec.encode(codec, object), from.meta());
     }
 
-    private boolean create(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
-        DesiredObject desired = desired(object, from);
+    boolean create(ReconcileAttempt attempt, KubernetesObject object, DesiredObject desired, Snapshot<S, T> from) {
         if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
             return false;
         }
@@ -208,10 +165,13 @@ public final class StepRunner<S, T> {
                 .orElse(e);
     }
 
-    private boolean apply(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
-        DesiredObject desired = desired(object, from);
+    boolean apply(
+            ReconcileAttempt attempt,
+            KubernetesObject object,
+            DesiredObject desired,
+            Optional<JsonObject> live,
+            Snapshot<S, T> from) {
         try {
-            Optional<JsonObject> live = live(attempt, desired.target());
             writer.complete(attempt, object, desired.target(), desired.json(), live);
             if (live.isPresent()) {
                 // while the resource is deleted with --cascade=orphan, its children lose their references for good
@@ -232,7 +192,7 @@ public final class StepRunner<S, T> {
     /** @param items whether lists of items with names are merged by their names */
     private boolean patch(
             ReconcileAttempt attempt, Step.Target of, Map<String, ?> change, boolean items, Snapshot<S, T> from) {
-        ObjectRef target = target(of).orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
+        ObjectRef target = targets.target(of).orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
         JsonObject patch = codec.encodePatch(change);
         Owners.checkScope(new ObjectRef(writer.client().located(target.kind()), target.key()), patch, from.meta());
         JsonObject content = patch;
@@ -275,13 +235,40 @@ public final class StepRunner<S, T> {
         return true;
     }
 
+    /** Stores a value on the resource, or removes it if it is null. Tells whether that changed something. */
+    boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<S, T> from) {
+        String annotation = Remembered.annotation(key);
+        var own = new ObjectRef(KindRef.of(controller.kind()), from.key());
+        JsonElement stored = Json.at(attempt.result(own).orElse(from.object()), "metadata", "annotations", annotation);
+        if (Objects.equals(stored == null ? null : stored.getAsString(), value)) {
+            return false;
+        }
+        var meta = Map.of("uid", from.meta().uid(), "annotations", Collections.singletonMap(annotation, value));
+        try {
+            writer.mergePatch(attempt, own, codec.encodePatch(Map.of("metadata", meta)));
+        } catch (ApiException e) {
+            if (e.conflict() || e.notFound()) {
+                writer.unknown(attempt, own);
+                throw new StaleObservationException(e.status());
+            }
+            if (e.reason().equals("Forbidden")) {
+                throw new StepRefusedException(
+                        StepRefusedException.FORBIDDEN,
+                        e.status() + ". The step annotates the resource: declare that with"
+                                + " ControllerOptions.plansMay(kind, \"patch\"), and install the roles again");
+            }
+            throw e;
+        }
+        return true;
+    }
+
     private static JsonObject guarded(JsonObject patch, Step.Target of) {
         JsonObject meta = Json.with(Json.object(patch, "metadata"), "uid", new JsonPrimitive(of.uid()));
         return Json.with(patch, "metadata", meta);
     }
 
     private boolean delete(ReconcileAttempt attempt, Step.Delete step, DeletionPropagation propagation) {
-        Optional<ObjectRef> known = target(step.target());
+        Optional<ObjectRef> known = targets.target(step.target());
         if (known.isEmpty()) {
             return false;
         }
@@ -318,6 +305,24 @@ public final class StepRunner<S, T> {
         return true;
     }
 
+    /** Deletes an object in the version that was read. */
+    void deleteUnchanged(ReconcileAttempt attempt, ObjectRef target, JsonObject live, DeletionPropagation propagation) {
+        String uid = Json.uid(live);
+        var options = DeleteOptions.DEFAULT
+                .uid(uid)
+                .resourceVersion(Json.resourceVersion(live))
+                .propagation(propagation);
+        try {
+            writer.delete(attempt, target, options, uid);
+        } catch (ApiException e) {
+            if (!e.conflict()) {
+                throw e;
+            }
+            writer.unknown(attempt, target);
+            throw new StaleObservationException(e.status());
+        }
+    }
+
     private static boolean goingAsSoon(JsonObject live, Step.Delete step) {
         if (Json.text(live, "metadata", "deletionTimestamp").isEmpty()) {
             return false;
@@ -342,23 +347,27 @@ public final class StepRunner<S, T> {
                 + DeprecatedTypes.classOf(action).getSimpleName() + ": add .handles(...)");
     }
 
-    private Optional<ObjectRef> target(Step.Target target) {
-        return kind(target).map(kind -> new ObjectRef(kind, target.key()));
-    }
-
     /**
      * The current object: as an earlier step of this plan has left it, or from the cache where all objects of its kind are
      * cached whole, else from the API server.
      */
-    private Optional<JsonObject> live(ReconcileAttempt attempt, ObjectRef target) {
+    Optional<JsonObject> live(ReconcileAttempt attempt, ObjectRef target) {
         if (attempt.hasWritten(target)) {
-            return attempt.result(target).or(() -> writer.client().find(target.kind(), target.key()));
+            return attempt.result(target).or(() -> read(target));
         }
         return caches.find(target.kind())
                 .filter(cache -> cache.covers(target.key()))
                 .map(cache ->
                         cache.get(target.key()).flatMap(cache::withContent).map(StoredObject::json))
-                .orElseGet(() -> writer.client().find(target.kind(), target.key()));
+                .orElseGet(() -> read(target));
+    }
+
+    private Optional<JsonObject> read(ObjectRef target) {
+        try {
+            return writer.client().find(target.kind(), target.key());
+        } catch (ApiException e) {
+            throw served(target, e);
+        }
     }
 
     private static boolean ours(JsonObject object, Snapshot<?, ?> from) {

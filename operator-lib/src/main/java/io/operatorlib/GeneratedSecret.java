@@ -1,0 +1,125 @@
+package io.operatorlib;
+
+import io.kubernetes.client.openapi.models.V1Secret;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Secret with random values, which {@link Plan#generate} creates once. An immutable value: each method returns a new one.
+ *
+ * <pre>{@code
+ * var admin = new V1Secret().metadata(seen.childMeta("admin")).putStringDataItem("username", "admin");
+ * return plan.generate(GeneratedSecret.of(admin).password("password"));
+ * }</pre>
+ *
+ * <p>The values come from {@code SecureRandom}, and in a simulation from its seed. They are drawn when the Secret is
+ * written, so no plan and no log contains them.
+ */
+public final class GeneratedSecret {
+    /** Needs no quoting in a URL, a shell or a configuration file. */
+    private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+
+    /** 190 bits. */
+    private static final int USUAL_LENGTH = 32;
+
+    /** Less can be guessed. */
+    private static final int SHORTEST = 8;
+
+    /** More than any key needs, and far below the limit of a Secret. */
+    private static final int LONGEST = 4096;
+
+    private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
+
+    private record Value(boolean text, int length) {}
+
+    private final V1Secret template;
+    private final Map<String, Value> values;
+
+    private GeneratedSecret(V1Secret template, Map<String, Value> values) {
+        this.template = template;
+        this.values = values;
+    }
+
+    /**
+     * Begins with the metadata, the type and the fixed values of the Secret. Later changes of them are not written.
+     *
+     * @throws IllegalArgumentException if the Secret has no name, or was read from the API
+     */
+    public static GeneratedSecret of(V1Secret template) {
+        return new GeneratedSecret(Plan.built(template), Map.of());
+    }
+
+    /** Adds a key with 32 random letters and digits. */
+    public GeneratedSecret password(String key) {
+        return password(key, USUAL_LENGTH);
+    }
+
+    /** Adds a key with 8 to 4,096 random letters and digits. */
+    public GeneratedSecret password(String key, int length) {
+        return with(key, new Value(true, length));
+    }
+
+    /** Adds a key with 8 to 4,096 random bytes, for example an encryption key. */
+    public GeneratedSecret bytes(String key, int length) {
+        return with(key, new Value(false, length));
+    }
+
+    private GeneratedSecret with(String key, Value value) {
+        if (!KEY.matcher(key).matches()) {
+            throw new IllegalArgumentException(
+                    "\"" + key + "\" cannot be a key of a Secret: use letters, digits, '-', '_' and '.'");
+        }
+        if (value.length() < SHORTEST || value.length() > LONGEST) {
+            throw new IllegalArgumentException(
+                    "the length of " + key + " must be " + SHORTEST + " to " + LONGEST + ", not " + value.length());
+        }
+        if (Stream.<@Nullable Map<String, ?>>of(values, template.getData(), template.getStringData())
+                .anyMatch(present -> present != null && present.containsKey(key))) {
+            throw new IllegalArgumentException(this + " has the key " + key + " already: name each key once");
+        }
+        var more = new TreeMap<>(values);
+        more.put(key, value);
+        return new GeneratedSecret(template, more);
+    }
+
+    /** The Secret without its random values. */
+    public V1Secret template() {
+        return template;
+    }
+
+    /** The keys of the random values, in alphabetical order. */
+    public List<String> keys() {
+        return List.copyOf(values.keySet());
+    }
+
+    /** Draws a value for one of the {@link #keys}. The library calls this; a unit test can build an observed Secret with it. */
+    public byte[] draw(String key, RandomGenerator random) {
+        Value value = Objects.requireNonNull(values.get(key), () -> this + " does not generate " + key);
+        var drawn = new byte[value.length()];
+        for (int i = 0; i < drawn.length; i++) {
+            drawn[i] = (byte) (value.text() ? ALPHABET.charAt(random.nextInt(ALPHABET.length())) : random.nextInt());
+        }
+        return drawn;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof GeneratedSecret that && template.equals(that.template) && values.equals(that.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(template.getMetadata(), values);
+    }
+
+    @Override
+    public String toString() {
+        return "Secret " + Objects.requireNonNull(template.getMetadata()).getName();
+    }
+}

@@ -1,0 +1,234 @@
+package io.operatorlib;
+
+import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.pods.WorkloadProgress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A desired Deployment, StatefulSet, DaemonSet or Job, and how far the cluster has come towards it. An immutable value.
+ *
+ * <pre>{@code
+ * var server = Rollout.of(seen, deployment(seen));
+ * return Plan.of(status).apply(server).condition(server.readyCondition());
+ * }</pre>
+ *
+ * <p>{@link Plan#apply(Rollout)} writes a hash of the spec into the annotation {@code operatorlib.io/revision} of the workload.
+ * So the pods of an earlier spec never count as ready, not even in the reconcile that changes it. The annotation restarts no pod.
+ *
+ * <p>A Job runs once for each change of its spec. The former Job and its pods are deleted first, also if they still run. A
+ * success is {@linkplain Plan#remember remembered}, so deleting the Job does not repeat it. Deleting a failed Job does.
+ */
+public final class Rollout {
+    private static final String REVISION = "operatorlib.io/revision";
+
+    /** The name of a Job becomes a label of its pods. */
+    private static final int LONGEST_JOB_NAME = 63;
+
+    private final Observed<?, ?> seen;
+    private final KubernetesObject desired;
+    private final String kind;
+    private final ResourceKey key;
+    private final String revision;
+    private final boolean autoscaled;
+    private final boolean replaceable;
+    private final Optional<? extends KubernetesObject> live;
+
+    private Rollout(
+            Observed<?, ?> seen, KubernetesObject desired, String revision, boolean autoscaled, boolean replaceable) {
+        this.seen = seen;
+        this.desired = desired;
+        this.kind = BuiltInKinds.of(desired.getClass()).kind();
+        this.revision = revision;
+        this.autoscaled = autoscaled;
+        this.replaceable = replaceable;
+        V1ObjectMeta meta = desired.getMetadata();
+        String name = Objects.requireNonNull(meta.getName());
+        var wanted = new ResourceKey(
+                Objects.requireNonNullElse(meta.getNamespace(), seen.meta().namespace()),
+                desired instanceof V1Job && name.length() > LONGEST_JOB_NAME ? Remembered.hashed(name, name) : name);
+        this.key = wanted;
+        this.live = seen.owned(desired.getClass()).stream()
+                .filter(child -> wanted.name().equals(child.getMetadata().getName())
+                        && wanted.namespace().equals(child.getMetadata().getNamespace()))
+                .findFirst();
+    }
+
+    /**
+     * Compares a desired workload with the observed one. The name of a Job is shortened if it exceeds 63 characters.
+     *
+     * @param workload a {@code V1Deployment}, {@code V1StatefulSet}, {@code V1DaemonSet} or {@code V1Job}
+     * @throws IllegalArgumentException if it is none of these, if it has no owner reference to the resource, or if the
+     *     controller does not {@linkplain Controller#owns own} its type
+     */
+    public static Rollout of(Observed<?, ?> seen, KubernetesObject workload) {
+        V1ObjectMeta meta = Plan.built(workload).getMetadata();
+        var owners = Objects.requireNonNullElse(meta.getOwnerReferences(), List.<V1OwnerReference>of());
+        if (owners.stream().noneMatch(owner -> seen.meta().uid().equals(owner.getUid()))) {
+            throw new IllegalArgumentException("the rollout of " + meta.getName()
+                    + " can only be observed if the resource owns it: take its metadata from ownedMeta or childMeta");
+        }
+        String revision = Remembered.hash(Json.object(Codec.SHARED.encodeObject(workload), "spec"));
+        return new Rollout(seen, with(workload, meta), revision, false, false);
+    }
+
+    /**
+     * Leaves {@code spec.replicas} of a Deployment or StatefulSet to an autoscaler. The desired value counts only when the
+     * workload is created. An existing workload keeps its replicas, whereas a plain apply without the field resets it to one.
+     */
+    public Rollout autoscaled() {
+        require("autoscaled", "Deployment", "StatefulSet");
+        return new Rollout(seen, desired, revision, true, replaceable);
+    }
+
+    /**
+     * Replaces a StatefulSet if an immutable field has to change, such as {@code volumeClaimTemplates}. Its pods and claims
+     * stay as they are, and the new StatefulSet adopts the pods. Nothing is deleted if the selector would change, or if the API
+     * server would refuse the new StatefulSet.
+     */
+    public Rollout replaceable() {
+        require("replaceable", "StatefulSet");
+        return new Rollout(seen, desired, revision, autoscaled, true);
+    }
+
+    /**
+     * Runs a Job again only when this text changes, rather than at each change of its spec. Use it for work that a new image or
+     * a new release of the operator must not repeat, such as an import.
+     */
+    public Rollout oncePer(String input) {
+        require("oncePer", "Job");
+        return new Rollout(seen, desired, Remembered.hash(new JsonPrimitive(input)), autoscaled, replaceable);
+    }
+
+    private void require(String method, String... kinds) {
+        if (!List.of(kinds).contains(kind)) {
+            throw new IllegalStateException(method + " is for a " + String.join(" or ", kinds) + ", not for " + this);
+        }
+    }
+
+    /** Tells whether all pods have the desired spec and are available; for a Job, whether it has succeeded. */
+    public boolean complete() {
+        return progress().state() == WorkloadProgress.State.COMPLETE;
+    }
+
+    /** Tells whether the Job has failed for good, or the Deployment has exceeded its progress deadline. */
+    public boolean failed() {
+        return progress().state() == WorkloadProgress.State.FAILED;
+    }
+
+    /** The condition {@code Ready}, with the reason {@code RolledOut}, {@code RollingOut} or {@code RolloutFailed}. */
+    public Condition readyCondition() {
+        WorkloadProgress progress = progress();
+        String message = this + ": " + progress.message();
+        return switch (progress.state()) {
+            case COMPLETE -> Condition.ready(true, "RolledOut", message);
+            case UNDER_WAY -> Condition.ready(false, "RollingOut", message);
+            case FAILED -> Condition.ready(false, "RolloutFailed", message);
+        };
+    }
+
+    /** The workload as {@link Plan#apply(Rollout)} writes it. A unit test can give it a status, and observe it. */
+    public KubernetesObject desired() {
+        var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
+        var annotations = new TreeMap<>(annotations(desired));
+        annotations.put(REVISION, revision);
+        return with(desired, meta.namespace(key.namespace()).name(key.name()).annotations(annotations));
+    }
+
+    private WorkloadProgress progress() {
+        if (hasSucceededBefore()) {
+            return WorkloadProgress.SUCCEEDED;
+        }
+        return live.filter(this::isCurrent)
+                .map(workload -> WorkloadProgress.of(kind, Codec.SHARED.encodeObject(workload)))
+                .orElse(WorkloadProgress.NOT_BEGUN);
+    }
+
+    private boolean isCurrent(KubernetesObject workload) {
+        return revision.equals(annotations(workload).get(REVISION));
+    }
+
+    private boolean hasSucceededBefore() {
+        return desired instanceof V1Job
+                && seen.remembered(Remembered.keyOf("job", key)).equals(Optional.of(revision));
+    }
+
+    <T> Plan<T> addedTo(Plan<T> plan) {
+        KubernetesObject workload = desired();
+        if (workload instanceof V1Job job) {
+            return run(plan, job);
+        }
+        return autoscaled || replaceable
+                ? plan.then(new Step.ApplyWorkload(workload, autoscaled, replaceable))
+                : plan.apply(workload);
+    }
+
+    /** A Job gets its TTL only when its success is stored: otherwise it could disappear unseen, and would run again. */
+    private <T> Plan<T> run(Plan<T> plan, V1Job job) {
+        String success = Remembered.keyOf("job", key);
+        V1JobSpec spec = Objects.requireNonNull(job.getSpec(), () -> this + " has no spec");
+        Integer ttl = spec.getTtlSecondsAfterFinished();
+        if (live.isEmpty()) {
+            if (ttl != null) {
+                job.spec(Codec.SHARED.decode(V1JobSpec.class, Codec.SHARED.encode(spec)).ttlSecondsAfterFinished(null));
+            }
+            return hasSucceededBefore() ? plan : plan.forget(success).apply(job);
+        }
+        KubernetesObject existing = live.get();
+        if (!annotations(existing).containsKey(REVISION)) {
+            // an earlier release of the operator has created it, and an upgrade must not repeat its work
+            return plan.patch(existing, Map.of("metadata", Map.of("annotations", Map.of(REVISION, revision))));
+        }
+        if (!isCurrent(existing)) {
+            return plan.delete(existing, DeletionPropagation.FOREGROUND);
+        }
+        if (!complete()) {
+            return plan.keep(existing);
+        }
+        Plan<T> done = plan.remember(success, revision);
+        return ttl == null
+                ? done.keep(existing)
+                : done.patch(existing, Map.of("spec", Map.of("ttlSecondsAfterFinished", ttl)));
+    }
+
+    private static Map<String, String> annotations(KubernetesObject object) {
+        return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+    }
+
+    private static KubernetesObject with(KubernetesObject workload, V1ObjectMeta meta) {
+        if (workload instanceof V1Deployment deployment) {
+            return new V1Deployment().metadata(meta).spec(deployment.getSpec());
+        }
+        if (workload instanceof V1StatefulSet set) {
+            return new V1StatefulSet().metadata(meta).spec(set.getSpec());
+        }
+        if (workload instanceof V1DaemonSet set) {
+            return new V1DaemonSet().metadata(meta).spec(set.getSpec());
+        }
+        if (workload instanceof V1Job job) {
+            return new V1Job().metadata(meta).spec(job.getSpec());
+        }
+        throw new IllegalArgumentException("a rollout is of a V1Deployment, V1StatefulSet, V1DaemonSet or V1Job, not of a "
+                + workload.getClass().getSimpleName() + ": apply that directly");
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + key.name();
+    }
+}

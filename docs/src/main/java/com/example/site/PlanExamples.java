@@ -5,8 +5,6 @@ import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -28,21 +26,6 @@ final class PlanExamples {
             }
         }
         return plan;
-    }
-    // endregion
-
-    // region replace
-    /** Deletes a StatefulSet whose immutable fields have to change. Its pods stay, and the next one adopts them. */
-    static Plan<SiteStatus> replaceIfImmutable(Observed<SiteSpec, SiteStatus> seen) {
-        String name = seen.meta().name();
-        boolean refused = seen.lastOutcome() instanceof Outcome.Failed failed
-                && failed.cause() == Outcome.Cause.IMMUTABLE
-                && failed.concerns("StatefulSet", name);
-        Plan<SiteStatus> plan = Plan.withoutStatus();
-        return seen.owned(V1StatefulSet.class, name)
-                .filter(any -> refused)
-                .map(set -> plan.delete(set, DeletionPropagation.ORPHAN))
-                .orElse(plan);
     }
     // endregion
 

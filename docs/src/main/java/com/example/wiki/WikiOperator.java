@@ -1,0 +1,124 @@
+package com.example.wiki;
+
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1EnvFromSource;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretEnvSource;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
+import io.operatorlib.Controller;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Kind;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.Default;
+import java.util.Map;
+
+/** Runs a wiki: a database, a migration of its schema, and a web server. */
+final class WikiOperator {
+    record WikiSpec(
+            @Default("wiki:1") String image,
+            @Default("1Gi") String storage,
+            @Default("false") boolean metrics) {}
+
+    record WikiStatus(boolean migrated) {}
+
+    static final Kind<WikiSpec, WikiStatus> WIKI = Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
+
+    private WikiOperator() {}
+
+    static Operator operator() {
+        return Operator.named("wiki-operator")
+                .crd(Crd.hub(WIKI))
+                .controller(Controller.of(WIKI)
+                        .owns(V1Secret.class)
+                        .owns(V1Service.class)
+                        .owns(V1StatefulSet.class)
+                        .owns(V1Job.class)
+                        .owns(V1Deployment.class)
+                        .reconcile(seen -> reconcile(seen).and(firstImage(seen))));
+    }
+
+    // region wiki-reconcile
+    static Plan<WikiStatus> reconcile(Observed<WikiSpec, WikiStatus> seen) {
+        var login = new V1Secret().metadata(seen.childMeta("login"));
+        var database = Rollout.of(seen, database(seen)).replaceable();
+        var migration = Rollout.of(seen, migration(seen)).oncePer(seen.spec().image());
+        var web = Rollout.of(seen, web(seen)).autoscaled();
+
+        var nothing = Plan.<WikiStatus>withoutStatus();
+        var serve = nothing.apply(web).condition(web.readyCondition());
+        var migrate = nothing.apply(migration).condition(migration.readyCondition());
+        return Plan.of(new WikiStatus(migration.complete()))
+                .independently(seen.spec().metrics() ? nothing.apply(metrics(seen)) : nothing)
+                .generate(GeneratedSecret.of(login).password("password"))
+                .apply(database)
+                .condition(database.readyCondition())
+                .when(database.complete(), migrate.when(migration.complete(), serve))
+                .prune();
+    }
+    // endregion
+
+    // region wiki-remember
+    /** Records the image with which the wiki was installed, because later versions must keep its defaults. */
+    static Plan<WikiStatus> firstImage(Observed<WikiSpec, WikiStatus> seen) {
+        String first = seen.remembered("first-image").orElse(seen.spec().image());
+        return Plan.<WikiStatus>withoutStatus().remember("first-image", first);
+    }
+    // endregion
+
+    private static V1StatefulSet database(Observed<WikiSpec, WikiStatus> seen) {
+        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), seen.spec().storage(), null);
+        return new V1StatefulSet()
+                .metadata(seen.childMeta("db"))
+                .spec(new V1StatefulSetSpec()
+                        .serviceName(seen.meta().name() + "-db")
+                        .selector(new V1LabelSelector().matchLabels(labels(seen, "db")))
+                        .template(pods(seen, "db", "wiki-db:1", "Always"))
+                        .addVolumeClaimTemplatesItem(claim));
+    }
+
+    private static V1Job migration(Observed<WikiSpec, WikiStatus> seen) {
+        return new V1Job()
+                .metadata(seen.childMeta("migration"))
+                .spec(new V1JobSpec().template(pods(seen, "migration", seen.spec().image(), "Never")));
+    }
+
+    private static V1Deployment web(Observed<WikiSpec, WikiStatus> seen) {
+        return new V1Deployment()
+                .metadata(seen.childMeta("web"))
+                .spec(new V1DeploymentSpec()
+                        .selector(new V1LabelSelector().matchLabels(labels(seen, "web")))
+                        .template(pods(seen, "web", seen.spec().image(), "Always")));
+    }
+
+    private static V1Service metrics(Observed<WikiSpec, WikiStatus> seen) {
+        return Resources.service(seen.childMeta("metrics"), labels(seen, "web"), Map.of("metrics", 9000));
+    }
+
+    private static V1PodTemplateSpec pods(Observed<?, ?> seen, String role, String image, String restart) {
+        var login = new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-login"));
+        return new V1PodTemplateSpec()
+                .metadata(new V1ObjectMeta().labels(labels(seen, role)))
+                .spec(new V1PodSpec()
+                        .restartPolicy(restart)
+                        .addContainersItem(new V1Container().name(role).image(image).addEnvFromItem(login)));
+    }
+
+    private static Map<String, String> labels(Observed<?, ?> seen, String role) {
+        return Map.of("example.com/wiki", seen.meta().name(), "example.com/role", role);
+    }
+}

@@ -1,0 +1,3 @@
+/** The example of the page on managing children. */
+@org.jspecify.annotations.NullMarked
+package com.example.wiki;

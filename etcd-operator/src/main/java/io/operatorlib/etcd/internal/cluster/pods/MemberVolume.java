@@ -135,6 +135,12 @@ public final class MemberVolume {
                 .findFirst();
     }
 
+    /** Tells whether etcd cannot start, so that a remount interrupts nothing. A pod whose sidecar fails may still serve. */
+    public static boolean isIdleIn(PodView pod) {
+        return pod.trouble().isPresent()
+                && pod.containers().stream().anyMatch(etcd -> !etcd.waitsFor().isEmpty());
+    }
+
     /** The conditions of a claim that hold. */
     public static List<V1PersistentVolumeClaimCondition> conditions(V1PersistentVolumeClaim claim) {
         return Optional.ofNullable(claim.getStatus()).map(V1PersistentVolumeClaimStatus::getConditions).stream()

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * Expands the volumes of members in place. Every other change of the storage replaces members, which is a rollout.
  *
  * <p><b>Flow.</b> One write raises the request of a claim and records the size in its template → the storage driver expands the
- * volume → if the file system can only grow at a mount, the rollout recreates the pod.
+ * volume → if the file system can only grow at a mount, the rollout recreates the pod. It waits for all members to serve, so a
+ * pod that cannot run is deleted here.
  *
  * <p><b>Guarantees.</b> It needs no quorum, because a full disk may be why there is none. Its writes come last, so one that is
  * refused holds up nothing else. No request is ever lowered.
@@ -100,10 +101,27 @@ public final class VolumeExpansion {
         if (declared == null || refused) {
             return plan;
         }
+        for (var pod : inventory.pods().values()) {
+            if (isStuckBeforeRemount(pod)) {
+                plan = plan.delete(pod.named())
+                        .event("MemberChanged", "changing " + pod.name() + ": its file system grows only in a new pod");
+            }
+        }
         for (String member : tooSmall()) {
             plan = expanded(plan, member, declared);
         }
         return plan;
+    }
+
+    /** etcd crashes on a full disk, and the restart of a container does not mount the volume again. */
+    private boolean isStuckBeforeRemount(PodView pod) {
+        return MemberVolume.isIdleIn(pod)
+                && !pod.terminating()
+                && !pod.health().nodeAway()
+                && inventory.keptOnVolume(pod.name())
+                && remountAt(inventory, pod)
+                        .filter(time -> !seen.now().isBefore(time))
+                        .isPresent();
     }
 
     /** The members whose claims have to grow. Kubernetes expands only those that are bound. */

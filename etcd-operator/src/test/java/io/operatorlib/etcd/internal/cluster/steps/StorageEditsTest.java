@@ -3,6 +3,9 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.custom.Quantity;
+import io.kubernetes.client.openapi.models.V1ContainerState;
+import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
+import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
 import io.operatorlib.etcd.Etcd;
@@ -17,6 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first steps after an edit of {@code spec.storage}. */
 final class StorageEditsTest {
@@ -127,8 +131,8 @@ final class StorageEditsTest {
         assertThat(running(ONE).edited(spec(TWO + ",'paused':true")).steps()).isEmpty();
     }
 
-    @Test
-    void aFileSystemThatGrowsOnlyAtAMountGetsANewPodAfterFiveMinutes() {
+    /** The volume of db-a has just grown, but not its file system. */
+    private static ClusterFixture awaitingMount() {
         var cluster = running(TWO);
         var since = ClusterFixture.NOW.atOffset(ZoneOffset.UTC);
         cluster.pods.values().forEach(pod -> pod.getMetadata().setCreationTimestamp(since.minusHours(1)));
@@ -139,6 +143,13 @@ final class StorageEditsTest {
                         .type("FileSystemResizePending")
                         .status("True")
                         .lastTransitionTime(since));
+        return cluster;
+    }
+
+    @Test
+    void aFileSystemThatGrowsOnlyAtAMountGetsANewPodAfterFiveMinutes() {
+        var cluster = awaitingMount();
+        var since = ClusterFixture.NOW.atOffset(ZoneOffset.UTC);
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
         assertThat(cluster.message("VolumesExpanded")).contains("db-a has 1Gi (FileSystemResizePending)");
         assertThat(cluster.plan().requeueAfter()).isPresent();
@@ -146,6 +157,42 @@ final class StorageEditsTest {
         assertThat(cluster.message("Ready")).contains("before changing db-a");
         Objects.requireNonNull(cluster.pods.get("db-a")).getMetadata().setCreationTimestamp(since.plusSeconds(301));
         assertThat(cluster.reason("Ready")).as("once is enough").isEqualTo("True AllServing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void soDoesOneThatIsTooFullForItsMemberToStart(boolean quorum) {
+        var cluster = awaitingMount();
+        var pod = Objects.requireNonNull(cluster.pods.remove("db-a"));
+        cluster.known().pods.put("db-a", pod);
+        if (!quorum) {
+            cluster.failsWith(EtcdException.Reason.NO_QUORUM, "the disks are full");
+        }
+        var late = ClusterFixture.NOW.plusSeconds(301);
+        cluster.now = late;
+        assertThat(cluster.steps()).as("while etcd runs").isEmpty();
+
+        var waiting = new V1ContainerState().waiting(new V1ContainerStateWaiting().reason("CrashLoopBackOff"));
+        var crashing = new V1ContainerStatus().name("sidecar").ready(false).restartCount(5);
+        pod.getStatus().addContainerStatusesItem(crashing.state(waiting));
+        pod.getStatus().getConditions().get(0).setStatus("False");
+        assertThat(cluster.steps()).as("while only a sidecar crashes").isEmpty();
+        crashing.setName("etcd");
+        cluster.now = ClusterFixture.NOW;
+        assertThat(cluster.steps()).as("while it may grow without a mount").isEmpty();
+        cluster.now = late;
+        assertThat(cluster.edited(spec(TWO + ",'paused':true")).steps()).isEmpty();
+        assertThat(cluster.edited(spec(TWO)).steps()).containsExactly("delete db-a");
+
+        pod.getMetadata().setCreationTimestamp(late.atOffset(ZoneOffset.UTC));
+        assertThat(cluster.steps()).as("once is enough").isEmpty();
+    }
+
+    @Test
+    void aVolumeThatAwaitsAMountGetsItsMissingPodAtOnce() {
+        var cluster = awaitingMount();
+        cluster.pods.remove("db-a");
+        assertThat(cluster.known().steps()).containsExactly("create Pod");
     }
 
     @Test

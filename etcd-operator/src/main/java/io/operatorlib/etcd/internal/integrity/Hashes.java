@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * after the other, because a member applies no writes meanwhile.
  *
  * <p><b>Guarantees.</b> A slow member makes this slow, or makes it fail, but never differs. After the second quorum read, a healthy
- * member has every revision that any member showed before. One that has not, has lost writes, and differs by its revision.
+ * member has every revision that any member showed before. One that has not, has lost writes, and differs by its revision. So does
+ * one that showed a revision which the majority still lacks: it may have compacted all that the others have.
  *
  * @param idle whether nothing was written between the two reads
  */
@@ -31,9 +32,17 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
         var first = revisions(members);
         var second = revisions(members);
         boolean idle = first.equals(second);
-        long median = first.values().stream().sorted().toList().get(first.size() / 2);
-        second.replaceAll((member, revision) -> idle ? revision : Math.min(revision, median));
+        long common = median(first);
+        long reached = median(second);
+        second.replaceAll((member, revision) -> {
+            boolean ahead = Objects.requireNonNull(first.get(member)) > reached;
+            return idle || ahead ? revision : Math.min(revision, common);
+        });
         return read(members, second, idle);
+    }
+
+    private static long median(Map<String, Long> revisions) {
+        return revisions.values().stream().sorted().toList().get(revisions.size() / 2);
     }
 
     /** The same members at the same revisions. */

@@ -67,6 +67,9 @@ final class ComparisonObserverTest {
             if (slow || asked > revision - lostWrites) {
                 throw new EtcdException(EtcdException.Reason.NO_ANSWER, "no answer in time");
             }
+            if (asked != 0 && asked < compacted) {
+                throw new EtcdException(EtcdException.Reason.REFUSED, "the revision has been compacted");
+            }
             long at = asked == 0 ? revision - lostWrites : asked;
             return keepsHashOfCompaction && asked == compacted
                     ? new Hash(id, at, 1, 0)
@@ -110,6 +113,16 @@ final class ComparisonObserverTest {
     void soIsAMemberThatHasLostWrites(boolean underWrites) {
         written = underWrites;
         second().lostWrites = 10;
+        findsTheSecondMember();
+    }
+
+    /** The others refuse a compaction at a revision that only this member has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void soIsAMemberThatIsAheadAndHasCompactedAlone(boolean underWrites) {
+        written = underWrites;
+        second().lostWrites = -1000;
+        second().compacted = 1000;
         findsTheSecondMember();
     }
 

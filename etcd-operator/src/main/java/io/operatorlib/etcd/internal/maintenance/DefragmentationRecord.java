@@ -124,6 +124,16 @@ record DefragmentationRecord(
         return new DefragmentationRecord(false, null, finished, last, tried, compacted);
     }
 
+    /** The cause of the last failure may be gone, so the next attempt waits no longer than after a first one. */
+    DefragmentationRecord withShortPause(Instant now) {
+        if (failure == null) {
+            return this;
+        }
+        long retryAt = Math.min(failure.retryAt(), now.plus(FIRST_PAUSE).getEpochSecond());
+        var shortened = new Failure(failure.message(), failure.times(), retryAt, failure.generation());
+        return new DefragmentationRecord(preparing, attempt, finished, shortened, tried, compacted);
+    }
+
     /** @param revision 0 once the alarm has ended */
     DefragmentationRecord withCompacted(long revision) {
         return new DefragmentationRecord(false, null, finished, failure, List.of(), revision);

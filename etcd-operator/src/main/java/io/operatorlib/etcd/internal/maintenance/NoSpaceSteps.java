@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>all databases have room: clear the alarm
  *   <li>a defragmentation may make room: defragment the full members
- *   <li>it has not, or the data is too large for one, and the spec allows it: delete the history, and begin again
+ *   <li>it has not, it keeps failing, or the data is too large for one, and the spec allows it: delete the history, and begin again
  *   <li>name the edits that help
  * </ol>
  *
@@ -31,6 +31,9 @@ import java.util.TreeMap;
 final class NoSpaceSteps {
     /** Leases that end keep raising the revision, and each compaction is followed by a defragmentation. */
     private static final Duration BETWEEN_COMPACTIONS = Duration.ofMinutes(1);
+
+    /** One failure may have nothing to do with the data, such as a restart of the operator. */
+    private static final int FAILURES_BEFORE_COMPACTION = 2;
 
     private final MaintainedCluster cluster;
     private final Observed<ClusterSpec, ClusterStatus> seen;
@@ -86,7 +89,8 @@ final class NoSpaceSteps {
                 .anyMatch(space -> !space.wouldFit()
                         && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
         boolean mayCompact = Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull());
-        if (inVain || (mayCompact && record.compacted() == 0 && onlyLessDataCouldBeCopied(full))) {
+        boolean tooLarge = onlyLessDataCouldBeCopied(full) || keepsFailingWithHistory(full);
+        if (inVain || (mayCompact && record.compacted() == 0 && tooLarge)) {
             long revision =
                     databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
             return mayCompact
@@ -110,7 +114,16 @@ final class NoSpaceSteps {
                 .orElseGet(() -> working(steps, "The members are being defragmented"));
     }
 
-    /** Tells whether nothing prevents the defragmentation of these members but the size of the copy that it writes. */
+    /** Tells whether defragmentations fail that are not expected to make room anyway. */
+    private boolean keepsFailingWithHistory(List<Space> full) {
+        int failures = defragmentation.pause().map(last -> last.times()).orElse(0);
+        return failures >= FAILURES_BEFORE_COMPACTION && !full.stream().allMatch(Space::wouldFit);
+    }
+
+    /**
+     * Tells whether nothing prevents the defragmentation of these members but the size of the copy: the volume has no room for it,
+     * or an old liveness probe no time. Only a user can change either, and writes would fail until then.
+     */
     private boolean onlyLessDataCouldBeCopied(List<Space> full) {
         return !full.isEmpty()
                 && full.stream().allMatch(space -> cluster.obstacle(space).isPresent())
@@ -149,9 +162,10 @@ final class NoSpaceSteps {
                     next.withPlan(NextSteps.lookingAgain(idle().plan(), seen.now(), due)),
                     "The history is deleted, and the present values are too large: delete keys, or " + larger(full));
         }
+        var after = record.withCompacted(revision).withShortPause(seen.now());
         var plan = next.plan()
                 .run(new MaintenanceAction.Compact(cluster.membership().clusterId(), revision))
-                .patch(cluster.map(), record.withCompacted(revision).stored())
+                .patch(cluster.map(), after.stored())
                 .warningEvent(
                         "HistoryDeleted",
                         "deleted the history before revision " + revision + " to end the alarm NOSPACE"

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The decisions of maintenance, and what they tell the user. The leader is db-c. */
 final class MaintenanceStepsTest {
     private static final String SMALL = ",'options':{'quotaBackendBytes':'16Mi'}";
+    private static final String COMPACT = ",'maintenance':{'compactWhenFull':true}";
     private static final String NOSPACE = "memberID:1 alarm:NOSPACE ";
 
     private static String spec(String more) {
@@ -142,22 +143,51 @@ final class MaintenanceStepsTest {
         return Objects.requireNonNull(cluster.pods.get(name));
     }
 
+    private static ClusterFixture withOldProbes(ClusterFixture cluster) {
+        for (V1Pod pod : cluster.pods.values()) {
+            pod.getSpec().getContainers().get(0).getLivenessProbe().getHttpGet().setPath("/livez");
+        }
+        return cluster;
+    }
+
     @Test
     void theProbeOfAnEarlierReleaseAllowsOnlyShortDefragmentations() {
         for (long inUse : List.of(100L, 1000L)) {
-            var cluster = cluster("", 1900, inUse);
-            cluster.pods
-                    .values()
-                    .forEach(pod -> pod.getSpec()
-                            .getContainers()
-                            .get(0)
-                            .getLivenessProbe()
-                            .getHttpGet()
-                            .setPath("/livez"));
+            var cluster = withOldProbes(cluster("", 1900, inUse));
             assertThat(action(cluster)).isEqualTo(inUse == 100 ? "Defragment[db-a]" : "");
             assertThat(warnings(cluster).toString().contains("restartAt")).isEqualTo(inUse != 100);
         }
         assertThat(action(cluster("", 1900, 1000))).isEqualTo("Defragment[db-a]");
+    }
+
+    @Test
+    void historyThatAnOldProbeLeavesNoTimeToCopyIsDeletedFirstIfTheSpecAllowsIt() {
+        assertThat(action(cluster(COMPACT, 2048, 1000, NOSPACE))).isEqualTo("Defragment[db-a]");
+        assertThat(action(withOldProbes(cluster(COMPACT, 2048, 850, NOSPACE)))).isEqualTo("Defragment[db-a]");
+
+        var cluster = withOldProbes(cluster("", 2048, 1000, NOSPACE));
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.message("Ready")).contains("restartAt");
+        assertThat(action(cluster.edited(spec(COMPACT)))).isEqualTo("Compact[to 7]");
+        assertThat(action(cluster)).as("while the copy is still too large").isEmpty();
+        assertThat(cluster.message("Ready")).contains("restartAt");
+        assertThat(action(sized(cluster, 2048, 100))).isEqualTo("Defragment[db-a]");
+    }
+
+    /** etcd can crash if the copy exhausts its memory, or a disk whose free space the operator does not know. */
+    @ParameterizedTest
+    @CsvSource({"true, 16, true", "false, 16, false", "true, 2, false"})
+    void historyThatFillsTheQuotaIsDeletedAfterItsCopyHasFailedTwice(boolean allowed, long inUse, boolean deleted) {
+        var cluster = cluster(SMALL + (allowed ? COMPACT : ""), 16, inUse, NOSPACE);
+        for (int crashes = 1; crashes <= 2; crashes++) {
+            assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+            var restarted = new V1ContainerStatus().name("etcd").ready(true).restartCount(crashes);
+            pod(cluster, "db-a").getStatus().setContainerStatuses(List.of(restarted));
+            assertThat(action(cluster)).isEqualTo(deleted && crashes == 2 ? "Compact[to 7]" : "");
+            assertThat(action(cluster)).as("during the pause").isEmpty();
+            cluster.now = cluster.now.plusSeconds(30);
+        }
+        assertThat(action(cluster)).as("a compaction shortens the pause").isEqualTo(deleted ? "Defragment[db-a]" : "");
     }
 
     @Test
@@ -206,7 +236,7 @@ final class MaintenanceStepsTest {
                                 + " compacts the history, set spec.options.autoCompactionMode: periodic and"
                                 + " autoCompactionRetention: 1h");
 
-        cluster.edited(spec(SMALL + ",'maintenance':{'compactWhenFull':true}"));
+        cluster.edited(spec(SMALL + COMPACT));
         assertThat(action(cluster)).isEqualTo("Compact[to 7]");
         assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
         assertThat(action(cluster)).isEmpty();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *         .printerColumn("Host", ".spec.host");
  * }</pre>
  *
- * <p>The schema is generated from the kind's types, which are records, Immutables values or client-java's model classes,
+ * <p>The schema is generated from the kind's types, which are records, beans, Immutables values or client-java's model classes,
  * and from the annotations of this package. The status subresource is always on. The status has {@code conditions} and
  * {@code observedGeneration} even if its type does not name them.
  */
@@ -113,8 +113,9 @@ public final class Crd {
     }
 
     /**
-     * Replaces an existing CRD of the same name that has no schema and was made by another program, as soon as no stored
-     * object is left that this CRD would refuse. Without this setting such a CRD is left as it is.
+     * Replaces an existing CRD of the same name that another program has made, as soon as no stored object is left that
+     * this CRD would refuse. It may have no schema, or that of another generator, such as fabric8's: then the constraints that
+     * this library adds by itself do not count as breaking. A removed field or another type still does.
      */
     public Crd adoptExisting() {
         return with(settings.withAdopting(true));

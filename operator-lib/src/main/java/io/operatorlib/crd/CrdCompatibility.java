@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.DefinitionDiff;
+import io.operatorlib.internal.schema.ForeignSchemas;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,8 @@ public record CrdCompatibility(List<CrdChange> changes) {
     }
 
     /**
-     * Compares a CRD with that of an earlier release, or with the one in a cluster.
+     * Compares a CRD with that of an earlier release, or with the one in a cluster. If it {@linkplain Crd#adoptExisting
+     * adopts} the CRD of another generator, the constraints that the library itself adds are risky, not breaking.
      *
      * @param before a manifest in JSON, for example what {@link Crd#json} returned in that release
      */
@@ -53,7 +55,14 @@ public record CrdCompatibility(List<CrdChange> changes) {
         Set<String> former = after.versions().stream()
                 .flatMap(version -> version.formerFields().stream())
                 .collect(Collectors.toSet());
+        List<CrdChange> chosen = after.adopts() && ForeignSchemas.isForeign(before)
+                ? between(ForeignSchemas.withConventions(before, after.tree()), after.tree())
+                        .changes()
+                : all.changes();
         return new CrdCompatibility(all.changes().stream()
+                .map(change -> change.impact() == Impact.BREAKING && !chosen.contains(change)
+                        ? new CrdChange(Impact.RISKY, change.where(), change.what())
+                        : change)
                 .map(change -> former.contains(change.where())
                         ? new CrdChange(Impact.RISKY, change.where(), "field removed, which the operator computes")
                         : change)

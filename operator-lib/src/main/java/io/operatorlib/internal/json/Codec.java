@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between JSON trees and Java values: the model classes of client-java, records, sealed interfaces of records,
- * and Immutables values, whose Gson factories are found as services.
+ * beans, and Immutables values, whose Gson factories are found as services.
  *
  * <p>Reading ignores unknown fields at every level. The adapters of client-java do not, so none of them is used.
  * Writing omits nulls. It omits an empty collection only where an absent one means the same: see {@link RecordAdapters}
@@ -55,6 +55,8 @@ public final class Codec {
     private static Gson gson(boolean forPatches) {
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
+                .setFieldNamingStrategy(new BeanNaming())
+                .setExclusionStrategies(new BeanNaming())
                 .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
                 .registerTypeAdapter(
                         byte[].class,
@@ -71,6 +73,7 @@ public final class Codec {
                 .registerTypeAdapter(UUID.class, Adapters.text(Adapters::uuid, UUID::toString))
                 .registerTypeAdapter(URI.class, Adapters.text(URI::create, URI::toASCIIString))
                 .registerTypeAdapterFactory(new ModelAdapters())
+                .registerTypeAdapterFactory(new Fabric8Models())
                 .registerTypeAdapterFactory(new ContainerAdapters())
                 .registerTypeAdapterFactory(Adapters.enums())
                 .registerTypeAdapterFactory(new UnionAdapters())

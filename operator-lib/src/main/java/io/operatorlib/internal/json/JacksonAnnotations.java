@@ -49,18 +49,19 @@ public record JacksonAnnotations(List<Annotation> all) {
     }
 
     /** An attribute of the annotation with this simple name. */
-    Optional<Object> value(String annotation, String attribute) {
+    public Optional<Object> value(String annotation, String attribute) {
         return all.stream()
                 .filter(found -> found.annotationType().getSimpleName().equals(annotation))
                 .findFirst()
                 .flatMap(found -> value(found, attribute));
     }
 
-    static Optional<Object> value(Annotation annotation, String attribute) {
+    /** An attribute of any annotation; empty if it has none of that name. */
+    public static Optional<Object> value(Annotation annotation, String attribute) {
         try {
             return Optional.of(annotation.annotationType().getMethod(attribute).invoke(annotation));
         } catch (ReflectiveOperationException e) {
-            return Optional.empty(); // another version of Jackson
+            return Optional.empty(); // another version of its library
         }
     }
 

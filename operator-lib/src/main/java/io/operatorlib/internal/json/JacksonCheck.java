@@ -65,6 +65,53 @@ public final class JacksonCheck {
         new JacksonCheck().visit(type);
     }
 
+    /**
+     * Checks a bean before it gets a schema, and the types of its properties that are no beans.
+     *
+     * @throws IllegalArgumentException if Jackson would give it another form than its fields have
+     */
+    public static void checkBean(Class<?> bean) {
+        List<BeanProperty> properties = BeanProperty.all(bean);
+        BeanProperty.hierarchy(bean).forEach(type -> allow(JacksonAnnotations.on(type), Set.of(), type.getSimpleName()));
+        var names = new HashSet<String>();
+        for (BeanProperty property : properties) {
+            if (property.ignored()) {
+                continue;
+            }
+            allow(JacksonAnnotations.on(property), NAMING, place(bean, property.field().getName()));
+            if (!names.add(property.name())) {
+                throw new IllegalArgumentException("two fields of " + bean.getSimpleName() + " are read from \""
+                        + property.name() + "\": remove one, or rename it with @JsonProperty");
+            }
+            if (!property.isAnnotationPresent(PreserveUnknown.class)) {
+                check(property.field().getGenericType());
+            }
+        }
+        // each of fabric8's models collects unknown members, which the API server prunes
+        if (!Fabric8Models.includes(bean)) {
+            Arrays.stream(bean.getMethods())
+                    .filter(method -> !Fabric8Models.includes(method.getDeclaringClass()))
+                    .forEach(method -> method(method, properties));
+        }
+    }
+
+    private static void method(Method method, List<BeanProperty> properties) {
+        var annotations = JacksonAnnotations.on(method);
+        String place = place(method.getDeclaringClass(), method.getName());
+        boolean backed = properties.stream()
+                .anyMatch(property ->
+                        property.accessors().contains(method) || BeanProperty.accesses(method, property.name()));
+        boolean setter = method.getName().matches("set[A-Z].*")
+                && method.getParameterCount() == 1
+                && !Modifier.isStatic(method.getModifiers());
+        allow(annotations, NAMING, place);
+        boolean named = annotations.value("JsonProperty", "value").isPresent();
+        if (!backed && (setter || named) && !annotations.flag("JsonIgnore")) {
+            throw new IllegalArgumentException(place + " belongs to no field, and only the fields of a bean are stored:"
+                    + " give the field the name of the property, or mark the method @JsonIgnore");
+        }
+    }
+
     private void visit(Type type) {
         if (!seen.add(type)) {
             return;

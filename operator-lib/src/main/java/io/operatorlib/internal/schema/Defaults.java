@@ -8,6 +8,7 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
+import java.util.Optional;
 
 /** Default values in schemas. The API server refuses a CRD with a default that its own schema does not allow. */
 final class Defaults {
@@ -15,9 +16,11 @@ final class Defaults {
 
     /** Adds the default of a property, if it has one. */
     static void add(JsonObject schema, SchemaProperty property, String path) {
-        Default declared = property.annotations().getAnnotation(Default.class);
-        if (declared != null) {
-            add(schema, parse(declared.value(), schema, path), path, "@Default(\"" + declared.value() + "\")");
+        Optional<String> declared = Optional.ofNullable(property.annotations().getAnnotation(Default.class))
+                .map(Default::value)
+                .or(() -> property.inBean() ? Fabric8Annotations.defaultOf(property.annotations()) : Optional.empty());
+        if (declared.isPresent()) {
+            add(schema, parse(declared.get(), schema, path), path, "@Default(\"" + declared.get() + "\")");
         } else {
             property.computedDefault().ifPresent(value -> add(schema, value, path, "the default " + value));
         }

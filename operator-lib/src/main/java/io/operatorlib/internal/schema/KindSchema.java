@@ -1,7 +1,9 @@
 package io.operatorlib.internal.schema;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 
@@ -38,7 +40,11 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
             tree.addProperty("description", description);
         }
         tree.add("properties", properties);
-        if (strict) {
+        // fabric8's generator never requires a spec, so resources without one may be stored
+        boolean optional = kind.spec() instanceof Class<?> spec
+                && BeanProperty.isBean(spec)
+                && !Json.object(properties, "spec").has("required");
+        if (strict && !optional) {
             tree.add("required", Json.array(List.of("spec")));
         }
         SchemaRule.add(tree, rules);
@@ -78,15 +84,41 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
         var properties = status.getAsJsonObject("properties");
         if (properties == null) {
             throw new IllegalArgumentException(
-                    "the status of " + kind + " must be a record or an Immutables value: " + kind.status());
+                    "the status of " + kind + " must be a record, a bean or an Immutables value: " + kind.status());
         }
         if (hub || !properties.has("conditions")) {
-            properties.add("conditions", Json.parse(CONDITIONS));
+            properties.add("conditions", conditions(Json.object(properties, "conditions", "items")));
         }
         if (hub || !properties.has("observedGeneration")) {
             properties.add("observedGeneration", Json.parse(OBSERVED_GENERATION));
         }
         return status;
+    }
+
+    /**
+     * The schema of the conditions. A status may have a type of its own for them, with further fields. If that
+     * does not require a reason, it does not follow Kubernetes' conventions, and a condition needs only its type.
+     *
+     * @param own the schema of that type; empty if there is none
+     */
+    private static JsonObject conditions(JsonObject own) {
+        JsonObject conditions = Json.parse(CONDITIONS);
+        JsonObject item = Json.object(conditions, "items");
+        JsonObject standard = Json.object(item, "properties");
+        JsonObject fields = Json.object(own, "properties");
+        if (fields.has("type") && !Json.list(own, "required").contains(new JsonPrimitive("reason"))) {
+            item.add("required", Json.array(List.of("type")));
+            for (String name : List.of("status", "reason", "message", "lastTransitionTime")) {
+                Json.object(standard, name).keySet().retainAll(List.of("type", "description"));
+            }
+        }
+        fields.asMap().forEach(standard.asMap()::putIfAbsent);
+        return conditions;
+    }
+
+    /** Tells whether a schema is the one that all releases of this library give to {@code observedGeneration}. */
+    static boolean isOwnGeneration(JsonObject schema) {
+        return Json.equal(schema, Json.parse(OBSERVED_GENERATION));
     }
 
     private static final String OBSERVED_GENERATION = """

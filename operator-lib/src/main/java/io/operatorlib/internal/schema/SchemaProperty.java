@@ -4,6 +4,7 @@ import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonElement;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
+import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.JacksonAnnotations;
 import io.operatorlib.internal.json.RecordShape;
 import java.lang.reflect.AnnotatedElement;
@@ -57,6 +58,9 @@ record SchemaProperty(
 
     /** The type with the annotations of its type arguments. */
     AnnotatedType annotated() {
+        if (annotations instanceof BeanProperty bean) {
+            return bean.field().getAnnotatedType();
+        }
         return annotations instanceof Method method
                 ? method.getAnnotatedReturnType()
                 : ((Field) annotations).getAnnotatedType();
@@ -76,6 +80,23 @@ record SchemaProperty(
                         component.otherNames(),
                         component.ignored()))
                 .toList();
+    }
+
+    /** The properties of a bean. As in fabric8's generator, they are optional unless they are marked. */
+    static List<SchemaProperty> ofBean(Type type) {
+        TypeToken<?> bean = TypeToken.of(type);
+        return BeanProperty.of(bean.getRawType()).stream()
+                .map(property -> new SchemaProperty(
+                        property.name(),
+                        bean.resolveType(property.field().getGenericType()).getType(),
+                        property,
+                        Fabric8Annotations.required(property),
+                        Optional.empty()))
+                .toList();
+    }
+
+    boolean inBean() {
+        return annotations instanceof BeanProperty;
     }
 
     /** The properties of a client-java class. */

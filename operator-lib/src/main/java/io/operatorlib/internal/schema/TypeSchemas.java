@@ -12,13 +12,16 @@ import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.EmbeddedResource;
 import io.operatorlib.crd.PreserveUnknown;
+import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Durations;
+import io.operatorlib.internal.json.Fabric8Models;
 import io.operatorlib.internal.json.JacksonAnnotations;
 import io.operatorlib.internal.json.JacksonCheck;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnionShape;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Type;
@@ -180,6 +183,11 @@ public final class TypeSchemas {
             schema.addProperty("pattern", QuantitySchemas.PATTERN);
             return schema;
         }
+        if (Fabric8Models.isScalar(raw)) {
+            JsonObject schema = schema(IntOrString.class, path);
+            List.of("minimum", "maximum").forEach(schema::remove);
+            return schema;
+        }
         if (raw == Duration.class) {
             JsonObject schema = schema(String.class, path);
             schema.addProperty("pattern", Durations.PATTERN);
@@ -227,6 +235,13 @@ public final class TypeSchemas {
         if (Attributes.mayHave(raw) && !raw.getName().startsWith("java.")) {
             return codec.isUnion(type) ? union(type, raw, path) : attributes(type, raw, path);
         }
+        // the fields of a Kotlin class do not show which of them may be null
+        if (BeanProperty.isBean(raw) && !raw.isAnnotationPresent(Metadata.class)) {
+            JacksonCheck.checkBean(raw);
+            JsonObject schema = object(raw, SchemaProperty.ofBean(type), path);
+            BeanProperty.hierarchy(raw).forEach(declaring -> Fabric8Annotations.add(schema, declaring, path));
+            return schema;
+        }
         throw new IllegalArgumentException(
                 path + " is of type " + raw.getTypeName() + ", which has no schema: " + advice(raw));
     }
@@ -244,8 +259,9 @@ public final class TypeSchemas {
             return "use a Kotlin data class with @JvmRecord";
         }
         // Lombok leaves no trace in a class at run time
-        return "use a record, an Immutables value, a client-java model class or a plain type, or mark it"
-                + " @PreserveUnknown. Instead of Lombok's @Data or @Value, use a record with @Builder or @With";
+        return "use a record, a bean with fields and a constructor without parameters, an Immutables value, a"
+                + " client-java model class or a plain type, or mark it @PreserveUnknown. Instead of Lombok's"
+                + " @Value, use a record with @Builder or @With";
     }
 
     private static Type argument(Type type, Class<?> of, int index) {
@@ -401,14 +417,14 @@ public final class TypeSchemas {
         if (!property.description().isEmpty()) {
             schema.addProperty("description", property.description());
         }
-        Constraints.add(schema, property.annotations(), path);
-        entries(schema, property.annotated(), path);
+        constrain(schema, property.annotations(), property.inBean(), path);
+        entries(schema, property.annotated(), property.inBean(), path);
         Defaults.add(schema, property, path);
         return schema;
     }
 
     /** Adds the constraints on the entries of a list or a map, for example {@code List<@MaxLength(63) String>}. */
-    private static void entries(JsonObject schema, AnnotatedType type, String path) {
+    private static void entries(JsonObject schema, AnnotatedType type, boolean bean, String path) {
         if (!(type instanceof AnnotatedParameterizedType generic)) {
             return;
         }
@@ -416,17 +432,27 @@ public final class TypeSchemas {
         AnnotatedType last = arguments[arguments.length - 1];
         Class<?> raw = TypeToken.of(type.getType()).getRawType();
         if (raw == Optional.class) {
-            entries(schema, last, path);
+            entries(schema, last, bean, path);
         } else if (Collection.class.isAssignableFrom(raw)) {
-            entry(Json.object(schema, "items"), last, path + "[]");
+            // fabric8 ignores its annotations on the items of other collections, so stored ones may violate them
+            entry(Json.object(schema, "items"), last, bean && raw == List.class, path + "[]");
         } else if (Map.class.isAssignableFrom(raw)) {
-            entry(Json.object(schema, "additionalProperties"), last, path + "{}");
+            entry(Json.object(schema, "additionalProperties"), last, bean, path + "{}");
         }
     }
 
-    private static void entry(JsonObject schema, AnnotatedType type, String path) {
-        Constraints.add(schema, type, path);
-        entries(schema, type, path);
+    private static void entry(JsonObject schema, AnnotatedType type, boolean bean, String path) {
+        constrain(schema, type, bean, path);
+        entries(schema, type, bean, path);
+    }
+
+    private static void constrain(JsonObject schema, AnnotatedElement element, boolean bean, String path) {
+        if (bean) {
+            // in fabric8's schemas a Set is an atomic list, and users' applies would not own the items of a set
+            schema.remove("x-kubernetes-list-type");
+            Fabric8Annotations.add(schema, element, path);
+        }
+        Constraints.add(schema, element, path);
     }
 
     private interface Generator {

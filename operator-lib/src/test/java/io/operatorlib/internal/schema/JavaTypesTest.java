@@ -236,10 +236,10 @@ class JavaTypesTest {
     record OfDataClass(Triple<String, String, String> triple) {}
 
     @Test
-    void interfacesOfTheJdkBeansAndKotlinClassesAreRefusedWithAdvice() {
+    void interfacesOfTheJdkClassesWithoutFieldsAndKotlinClassesAreRefusedWithAdvice() {
         refused(OfPath.class, "spec.file is of type java.nio.file.Path, which has no schema: use String");
         refused(OfText.class, "spec.text is of type java.lang.CharSequence, which has no schema: use String");
-        refused(OfBean.class, "Instead of Lombok's @Data or @Value, use a record");
+        refused(OfBean.class, "Instead of Lombok's @Value, use a record");
         refused(OfDataClass.class, "kotlin.Triple, which has no schema: use a Kotlin data class with @JvmRecord");
     }
 

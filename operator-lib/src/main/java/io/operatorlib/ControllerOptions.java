@@ -4,11 +4,13 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.EngineSettings;
+import io.operatorlib.internal.engine.write.Adoption;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +61,8 @@ public final class ControllerOptions {
             throw new IllegalArgumentException(
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
-        return new ControllerOptions(
-                kind,
-                new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.afterOwnWrites()),
-                accesses);
+        return with(new EngineSettings.Loop(
+                new Backoff(first, longest), loop.sources(), loop.afterOwnWrites(), loop.adoption()));
     }
 
     /**
@@ -71,8 +71,7 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return new ControllerOptions(
-                kind, new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites()), accesses);
+        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites(), loop.adoption()));
     }
 
     /**
@@ -81,7 +80,41 @@ public final class ControllerOptions {
      * that depends on more than its observation, or on the {@code resourceVersion} of its own resource.
      */
     public ControllerOptions reconcileAfterOwnWrites() {
-        return new ControllerOptions(kind, new EngineSettings.Loop(loop.backoff(), loop.sources(), true), accesses);
+        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), true, loop.adoption()));
+    }
+
+    /**
+     * Lets {@link Plan#apply} adopt existing objects of a built-in kind that have no owner. By default such a step fails. An
+     * adopted object is deleted with its resource, so a user who can choose the name of a child can overwrite and delete any
+     * ownerless object of this kind where the children are.
+     */
+    public ControllerOptions adoptOwnerless(Class<? extends KubernetesObject> type) {
+        return with(new Adoption(Set.of(BuiltInKinds.of(type)), Set.of()));
+    }
+
+    /** As {@link #adoptOwnerless(Class)}, for any kind. */
+    public ControllerOptions adoptOwnerless(ObjectKind<?> type) {
+        return with(new Adoption(Set.of(KindRef.of(type)), Set.of()));
+    }
+
+    /**
+     * Takes over the fields of a program that this controller replaces, in the children that plans apply and in the status of
+     * its resources. A field that the plan does not have is then removed. Stop that program first.
+     *
+     * <pre>{@code
+     * ControllerOptions.of(SITE).adoptFieldsOf("sitereconciler", "fabric8-kubernetes-client")
+     * }</pre>
+     *
+     * @param fieldManagers its names in {@code metadata.managedFields}
+     * @throws IllegalArgumentException if there is no name, or a blank one
+     */
+    public ControllerOptions adoptFieldsOf(String... fieldManagers) {
+        List<String> names = List.of(fieldManagers);
+        if (names.isEmpty() || names.stream().anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException("name one or more field managers, as kubectl get -o yaml"
+                    + " --show-managed-fields prints them, not " + names);
+        }
+        return with(new Adoption(Set.of(), Set.copyOf(names))).with(new Access(kind, List.of("patch"), Need.ALWAYS));
     }
 
     /**
@@ -115,6 +148,15 @@ public final class ControllerOptions {
     /** As {@link #plansMay(Class, String...)}, for any kind. */
     public ControllerOptions plansMay(ObjectKind<?> type, String... verbs) {
         return with(new Access(KindRef.of(type), List.of(verbs), Need.IF_PLANNED));
+    }
+
+    private ControllerOptions with(Adoption more) {
+        Adoption all = loop.adoption().and(more);
+        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), loop.afterOwnWrites(), all));
+    }
+
+    private ControllerOptions with(EngineSettings.Loop changed) {
+        return new ControllerOptions(kind, changed, accesses);
     }
 
     private ControllerOptions with(Access access) {

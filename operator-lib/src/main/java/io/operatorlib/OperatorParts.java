@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.shard.ShardSettings;
+import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
 import io.operatorlib.internal.webhook.AdmissionPhase;
@@ -213,6 +214,7 @@ abstract class OperatorParts {
                 throw new IllegalStateException(
                         name() + " has options for " + each.kind() + ", but no controller: add .controller(...)");
             }
+            FieldManagers.checkForeign(name(), each.loop().adoption());
             if (!each.onlyPermissions() && loops.put(each.kind(), each.loop()) != null) {
                 throw new IllegalStateException(
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");

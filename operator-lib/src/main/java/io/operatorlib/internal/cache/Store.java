@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ public final class Store {
     private final List<ChangeHandler> handlers;
     private List<ChangeHandler> indexes = List.of();
     private Retention retention = Retention.ALL;
+    private Set<String> keptManagers = Set.of();
     private boolean metadataOnly; // used only by the informer's thread
 
     /** Held for the time of a look-up. */
@@ -73,6 +75,11 @@ public final class Store {
     public void configure(Retention kept, List<ChangeHandler> first) {
         retention = kept;
         indexes = List.copyOf(first);
+    }
+
+    /** Keeps also the updates of these managers among the managed fields. Called before the informer starts. */
+    public void keepEntriesOf(Set<String> managers) {
+        keptManagers = Set.copyOf(managers);
     }
 
     /** Prepares a list, and returns the query for it and for the watch after it. */
@@ -289,6 +296,7 @@ public final class Store {
         if (Json.at(json, "metadata", "managedFields") instanceof JsonArray entries) {
             entries.asList()
                     .removeIf(entry -> !Json.text(entry, "operation").equals("Apply")
+                            && !keptManagers.contains(Json.text(entry, "manager"))
                             && !(projection == Projection.WITH_STATUS_MANAGERS
                                     && Json.text(entry, "subresource").equals("status")));
         }

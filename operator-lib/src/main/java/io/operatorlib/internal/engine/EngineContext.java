@@ -79,7 +79,11 @@ final class EngineContext {
         this.settings = settings;
         this.events = new EventRecorder(client, operator);
         this.crds = new FollowedCrds(threads, caches);
-        this.managers = new FieldManagers(operator, primary);
+        var adoptions = controllers.stream()
+                .map(controller -> settings.of(controller.kind()).adoption())
+                .toList();
+        adoptions.forEach(adoption -> caches.keepEntriesOf(adoption.managers()));
+        this.managers = new FieldManagers(operator, primary, adoptions);
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(own -> new Claims(own, client, threads, namespaces, readiness, operator));
         this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));

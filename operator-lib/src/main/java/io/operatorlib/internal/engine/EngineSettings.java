@@ -5,6 +5,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.engine.shard.ShardSettings;
+import io.operatorlib.internal.engine.write.Adoption;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.queue.Backoff;
 import java.util.HashMap;
@@ -31,14 +32,14 @@ public record EngineSettings(
         @Nullable ShardSettings shard,
         Function<Observed<?, ?>, ReadParts> reads) {
     /** The settings of the controllers of one kind. */
-    public record Loop(Backoff backoff, List<EventSource> sources, boolean afterOwnWrites) {
-        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), false);
+    public record Loop(Backoff backoff, List<EventSource> sources, boolean afterOwnWrites, Adoption adoption) {
+        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), false, Adoption.NONE);
     }
 
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.afterOwnWrites()));
+        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.afterOwnWrites(), loop.adoption()));
         return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, reads);
     }
 

@@ -18,11 +18,13 @@ import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -40,6 +42,7 @@ public final class Caches {
     private final MeterRegistry meters;
     private final Map<WatchSelector, Followers> followers = new LinkedHashMap<>();
     private final Map<KindRef, WatchSelector> restricted = new HashMap<>();
+    private final Set<String> keptManagers = new HashSet<>();
     private volatile Map<WatchSelector, KindCache> caches = Map.of();
     private volatile Map<KindRef, List<KindCache>> byKind = Map.of();
     private volatile Map<String, List<Informer>> byNamespace = Map.of();
@@ -74,6 +77,11 @@ public final class Caches {
     /** Limits the resources of a kind to those with these labels, before they are followed. Other watches see all. */
     public void restrict(KindRef kind, Map<String, String> labels) {
         restricted.put(kind, new WatchSelector(kind, new TreeMap<>(labels), new TreeMap<>(), JsonObject.class));
+    }
+
+    /** Keeps all entries of these field managers in cached objects. Called before {@link #start}. */
+    public void keepEntriesOf(Set<String> managers) {
+        keptManagers.addAll(managers);
     }
 
     private WatchSelector resources(KindRef kind) {
@@ -142,6 +150,7 @@ public final class Caches {
         for (String scope : selector.scopes(namespaces)) {
             var informer = new Informer(client, scheduler, selector.query(scope), each.projection, each.handlers);
             informer.store().configure(interests, each.indexes);
+            informer.store().keepEntriesOf(keptManagers);
             if (!each.required) {
                 informer.optional(() -> each.servedHandlers.forEach(Runnable::run));
             }

@@ -37,7 +37,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
             Set.of("f:metadata", "f:labels", "f:annotations", "f:data", "f:binaryData", "f:spec");
 
     /** A finalizer stands for work that is still to be done, so only a patch that names it removes it. */
-    private static final List<String> FINALIZERS = List.of("f:metadata", "f:finalizers");
+    static final List<String> FINALIZERS = List.of("f:metadata", "f:finalizers");
 
     /** Tells from an object of which only the entries of applies are known whether the others have to be read. */
     public boolean mayBeNeeded(JsonObject cached) {
@@ -89,7 +89,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
         return Json.text(entry, "apiVersion").equals(Json.text(desired, "apiVersion"));
     }
 
-    private static JsonObject finalizers(JsonObject fields) {
+    static JsonObject finalizers(JsonObject fields) {
         var only = new JsonObject();
         if (Json.at(fields, FINALIZERS.toArray(String[]::new)) instanceof JsonObject names) {
             only.add(FINALIZERS.get(0), Json.with(new JsonObject(), FINALIZERS.get(1), names));
@@ -113,7 +113,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
     }
 
     /** The outermost fields of a set that a value does not have. */
-    private static JsonObject dropped(JsonObject fields, @Nullable JsonElement value) {
+    static JsonObject dropped(JsonObject fields, @Nullable JsonElement value) {
         var dropped = new JsonObject();
         var parts = ManagedFields.parts(value, fields);
         fields.asMap().forEach((edge, below) -> {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
 import io.operatorlib.internal.engine.fields.RenumberedPorts;
 import io.operatorlib.internal.engine.fields.ReplacedValues;
@@ -12,13 +13,17 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ObjectRef;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out a server-side apply, unless it would change nothing.
  *
  * <p><b>Flow.</b> For an object that exists: compare → check its {@link Owners} → hold back an object that is {@linkplain
- * UnstableObjects another one in each plan} → {@linkplain FieldTakeover take over the fields} that the apply must remove →
+ * UnstableObjects another one in each plan} → {@linkplain AdoptedFields adopt the fields} of a replaced program →
+ * {@linkplain FieldTakeover take over the fields} that the apply must remove →
  * {@linkplain ReplacedValues replace} what it cannot → apply → take over from {@linkplain FieldManagers former field managers}.
  *
  * <p><b>Guarantees.</b> The request has a precondition, so it reaches only the object that was checked: none if none existed,
@@ -33,6 +38,8 @@ final class Applier {
     private static final String NO_VERSION = "1";
 
     private static final int UNPROCESSABLE = 422;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
     private final Writer writer;
     private final Owners owners;
@@ -51,15 +58,16 @@ final class Applier {
     /** Applies an object that exists, and tells whether that changed it. */
     boolean update(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         ObjectRef target = desired.target();
-        if (ServerSideApplyDiff.test(live, desired.json(), writer.applier())
-                || writer.noOpWrites().test(target, NoOpWriteCache.Part.APPLIED, desired.json(), live)) {
+        boolean inherits = !adoptable(desired, live, resource).isEmpty();
+        if (!inherits && unchanged(desired, live)) {
             owners.applies(desired, resource);
             writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.APPLIED);
             return takeOverFromFormer(attempt, target, live);
         }
         owners.check(desired, live, resource);
         writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), live, () -> {
-            JsonObject checked = prepare(attempt, desired, live, resource);
+            JsonObject own = inherits ? adoptFields(attempt, desired, live, resource) : live;
+            JsonObject checked = prepare(attempt, desired, own, resource);
             boolean adopts = Owners.include(desired.json(), resource.uid()) && !Owners.include(live, resource.uid());
             JsonObject guarded = adopts || resource.deleting()
                     ? desired.requiring("resourceVersion", Json.resourceVersion(checked))
@@ -68,6 +76,38 @@ final class Applier {
         });
         owners.applies(desired, resource);
         return true;
+    }
+
+    private boolean unchanged(DesiredObject desired, JsonObject live) {
+        return ServerSideApplyDiff.test(live, desired.json(), writer.applier())
+                || writer.noOpWrites().test(desired.target(), NoOpWriteCache.Part.APPLIED, desired.json(), live);
+    }
+
+    private AdoptedFields adoptable(DesiredObject desired, JsonObject live, Meta resource) {
+        Set<String> managers = Json.uid(live).equals(resource.uid()) ? Set.of() : writer.replaced();
+        return AdoptedFields.ofChild(live, managers, Owners.include(desired.json(), resource.uid()));
+    }
+
+    private JsonObject adoptFields(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
+        JsonObject current = reread(attempt, desired, live, resource);
+        AdoptedFields adopted = adoptable(desired, current, resource);
+        if (adopted.isEmpty()) {
+            return current;
+        }
+        ObjectRef target = desired.target();
+        LOG.info("adopting fields object=\"{}\" notInPlan={}", target, adopted.missingIn(desired.json()));
+        FieldManagers names = writer.managers();
+        var entries = adopted.asApplied(desired.json(), writer.applier(), names.operator(), names::retired);
+        return writer.managedFields(attempt, target, current, entries);
+    }
+
+    /** Reads an object with all of its managed fields, and checks its owners again. */
+    private JsonObject reread(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
+        ObjectRef target = desired.target();
+        JsonObject current = writer.find(target, Json.uid(live))
+                .orElseThrow(() -> stale(attempt, target, target + " no longer exists"));
+        owners.check(desired, current, resource);
+        return current;
     }
 
     private JsonObject send(ReconcileAttempt attempt, DesiredObject desired, JsonObject guarded) {
@@ -87,20 +127,13 @@ final class Applier {
             return live;
         }
         ObjectRef target = desired.target();
-        JsonObject current = writer.find(target, Json.uid(live))
-                .orElseThrow(() -> stale(attempt, target, target + " no longer exists"));
-        owners.check(desired, current, resource);
+        JsonObject current = reread(attempt, desired, live, resource);
         JsonObject taken = takeover.managedFields(current)
-                .map(entries -> patch(
-                        attempt,
-                        target,
-                        current,
-                        new JsonObject(),
-                        Json.with(new JsonObject(), "managedFields", entries)))
+                .map(entries -> writer.managedFields(attempt, target, current, entries))
                 .orElse(current);
         JsonObject replacement = replacement(desired, taken);
         try {
-            return replacement.isEmpty() ? taken : patch(attempt, target, taken, replacement, new JsonObject());
+            return replacement.isEmpty() ? taken : patch(attempt, target, taken, replacement);
         } catch (ApiException e) {
             if (e.code() != UNPROCESSABLE) {
                 throw e;
@@ -116,8 +149,8 @@ final class Applier {
     }
 
     /** Patches an object in the version that was read. */
-    private JsonObject patch(
-            ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonObject fields, JsonObject metadata) {
+    private JsonObject patch(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonObject fields) {
+        var metadata = new JsonObject();
         metadata.addProperty("resourceVersion", Json.resourceVersion(read));
         fields.add("metadata", metadata);
         return unlessStale(attempt, target, () -> writer.mergePatch(attempt, target, fields));

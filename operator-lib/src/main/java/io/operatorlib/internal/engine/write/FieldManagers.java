@@ -40,16 +40,32 @@ public final class FieldManagers {
     private final String operator;
     private final String prefix;
     private final List<KindRef> kinds;
+    private final List<Adoption> adoptions;
     private final List<String> current = new ArrayList<>();
     private @Nullable Long waitingSince;
 
-    /** @param kinds the kind that each controller reconciles */
-    public FieldManagers(String operator, List<KindRef> kinds) {
+    /**
+     * @param kinds the kind that each controller reconciles
+     * @param adoptions what each controller takes over from other programs
+     */
+    public FieldManagers(String operator, List<KindRef> kinds, List<Adoption> adoptions) {
+        this.adoptions = List.copyOf(adoptions);
         this.operator = Texts.shortened(operator, LONGEST);
         this.kinds = List.copyOf(kinds);
         this.prefix = Texts.shortened(operator, LONGEST_PREFIX) + "/";
         for (KindRef kind : kinds) {
             current.add(kinds.size() == 1 ? this.operator : unused(prefix + name(kind)));
+        }
+    }
+
+    /** Refuses to adopt the operator's own fields: each apply would undo the patches, and the other controllers' applies. */
+    public static void checkForeign(String operator, Adoption adoption) {
+        var own = new FieldManagers(operator, List.of(), List.of());
+        for (String manager : adoption.managers()) {
+            if (own.ours(manager)) {
+                throw new IllegalStateException("the field manager " + manager + " counts as " + operator
+                        + "'s own already: remove it from adoptFieldsOf");
+            }
         }
     }
 
@@ -69,6 +85,16 @@ public final class FieldManagers {
     /** The manager of the controller with this index. */
     public String of(int controller) {
         return current.get(controller);
+    }
+
+    /** What the controller with this manager takes over from other programs. */
+    Adoption adoption(String applier) {
+        return adoptions.get(current.indexOf(applier));
+    }
+
+    /** A {@linkplain #former former} manager for the fields that were adopted in an API version. */
+    String retired(String apiVersion) {
+        return prefix + Texts.shortened("adopted:" + apiVersion.substring(apiVersion.indexOf('/') + 1), LONGEST_KIND);
     }
 
     /** The kind of each controller. */

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -20,7 +21,7 @@ import java.util.function.BiPredicate;
  * <p><b>Guarantees.</b> An object that another resource of the same kind owns is never changed. One that something else
  * controls is changed only if it is the resource itself, if its owner belongs to another controller of this operator, or if
  * this controller has applied it before and does not claim to control it. An object without an owner is adopted only if this
- * operator has applied it, and no other resource still does.
+ * operator has applied it or the controller {@linkplain Adoption asks for it}, and no other resource still applies it.
  *
  * <p><b>Limits.</b> Nothing in an object without an owner tells which resource has applied it. That is remembered for the last
  * {@link #REMEMBERED} such objects, until the process ends.
@@ -116,8 +117,11 @@ final class Owners {
                 .isPresent();
         boolean controls = Json.flag(owner, "controller");
         if (isOf(owner, primary)) {
-            // all resources of a controller share its field manager, so the apply would remove the other's reference
-            return controls || appliedByUs;
+            // All resources of a controller share its field manager, so the apply would remove the other's reference.
+            // JOSDK does not mark its references as controlling, so those of a replaced program count, too
+            JsonObject adopted = AdoptedFields.ofChild(live, managers.adoption(applier).managers(), true)
+                    .fields();
+            return controls || appliedByUs || Json.at(adopted, "f:metadata", "f:ownerReferences", edge) != null;
         }
         if (!controls || appliedByUs) {
             return false;
@@ -137,8 +141,11 @@ final class Owners {
         boolean applied = ManagedFields.entries(live).stream()
                 .anyMatch(entry -> managers.ours(Json.text(entry, "manager"))
                         && Json.text(entry, "operation").equals("Apply"));
-        if (!applied) {
+        if (!applied && !references(live).isEmpty()) {
             throw taken(target, "and does not belong to this resource");
+        }
+        if (!applied && !managers.adoption(applier).includes(target.kind())) {
+            throw taken(target, "and does not belong to this resource (ControllerOptions.adoptOwnerless would adopt it)");
         }
         Applicant last;
         synchronized (this) {

@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
@@ -29,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the status of a resource, if it has to change.
@@ -52,7 +55,10 @@ public final class StatusWriter<S, T> {
     /** A controller has a few types of conditions. More than this many are names of objects. */
     private static final int MOST_TYPES = 1_000;
 
+    private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
+
     private final Kind<S, T> kind;
+    private final Set<String> finalizers;
     private final boolean open;
     private final boolean custom;
     private final Codec codec;
@@ -66,6 +72,7 @@ public final class StatusWriter<S, T> {
 
     public StatusWriter(Controller<S, T> controller, Codec codec, Caches caches, Writer writer, Scheduler scheduler) {
         this.kind = controller.kind();
+        this.finalizers = Set.copyOf(controller.finalizers());
         StatusDocument.checkOwnConditions(kind);
         this.open = StatusDocument.open(kind);
         this.custom = BuiltInKinds.known(KindRef.of(kind)).isEmpty();
@@ -106,17 +113,18 @@ public final class StatusWriter<S, T> {
         attempt.begin(STATUS);
         boolean failed = outcome instanceof Outcome.Failed;
         boolean silent = plan.status() == null && plan.conditions().isEmpty();
-        if (silent && (!open || (plan.steps().isEmpty() && !failed))) {
-            return new Written(result, Optional.empty(), failed);
-        }
         try {
+            boolean adopted = adoptFields(attempt, from.object());
+            if (silent && (!open || (plan.steps().isEmpty() && !failed))) {
+                return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
+            }
             Stored stored = store(attempt, from.object(), outcome, status -> {
                 if (!silent) {
                     status.plan(plan.status() == null ? null : codec.encodeObject(plan.status()), plan.conditions());
                 }
             });
-            return new Written(
-                    stored.changed() ? result.withEffect(STATUS) : result, Optional.empty(), stored.hides(outcome));
+            boolean changed = adopted || stored.changed();
+            return new Written(changed ? result.withEffect(STATUS) : result, Optional.empty(), stored.hides(outcome));
         } catch (ApiException e) {
             if (e.conflict()) {
                 return Written.of(result.withoutStatus(new End.Stale(e.status())));
@@ -133,6 +141,29 @@ public final class StatusWriter<S, T> {
             scheduler.caught("the status of " + attempt.key(), e);
             return refused(attempt, from, outcome, result, Failure.of(STATUS, e));
         }
+    }
+
+    /** Takes over what a replaced program has written to the resource, and tells whether there was something. */
+    private boolean adoptFields(ReconcileAttempt attempt, JsonObject observed) {
+        if (AdoptedFields.ofResource(observed, writer.replaced()).isEmpty()) {
+            return false;
+        }
+        var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
+        JsonObject current = writer.find(target, Json.uid(observed)).orElseGet(JsonObject::new);
+        var adopted = AdoptedFields.ofResource(current, writer.replaced());
+        if (adopted.isEmpty()) {
+            return false;
+        }
+        adopted.finalizers().stream()
+                .filter(name -> !finalizers.contains(name))
+                .forEach(name -> LOG.warn(
+                        "a finalizer of the former operator blocks deletions unless Controller.finalizer declares it"
+                                + " resource=\"{}\" finalizer={}",
+                        target,
+                        name));
+        var entries = adopted.asPatched(writer.managers().operator(), custom);
+        writer.managedFields(attempt, target, current, entries);
+        return true;
     }
 
     private Written refused(

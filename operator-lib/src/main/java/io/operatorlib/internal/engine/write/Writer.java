@@ -19,6 +19,7 @@ import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -64,6 +65,11 @@ public final class Writer {
     /** The field manager under which the controller applies objects. */
     String applier() {
         return applier;
+    }
+
+    /** The field managers of the programs that the controller replaces. */
+    Set<String> replaced() {
+        return managers.adoption(applier).managers();
     }
 
     FieldManagers managers() {
@@ -140,6 +146,26 @@ public final class Writer {
             }
         }
         return changed;
+    }
+
+    /**
+     * Replaces the managed fields of an object in the version that was read, and returns the result.
+     *
+     * @param entries made from an object that the API server has sent: a cached one lacks some
+     * @throws StaleObservationException if the object has changed meanwhile
+     */
+    JsonObject managedFields(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonArray entries) {
+        JsonObject meta = Json.with(new JsonObject(), "managedFields", entries);
+        meta.addProperty("resourceVersion", Json.resourceVersion(read));
+        try {
+            return mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
+        } catch (ApiException e) {
+            if (!e.conflict() && !e.notFound()) {
+                throw e;
+            }
+            unknown(attempt, target);
+            throw new StaleObservationException(e.status());
+        }
     }
 
     JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch) {

@@ -45,6 +45,8 @@
     <!-- 0.15 needs a newer protobuf than client-java brings -->
     <cel.version>0.14.0</cel.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <!-- that of JOSDK -->
+    <fabric8.version>7.5.2</fabric8.version>
     <google-api-client.version>2.9.2</google-api-client.version>
     <google-auth.version>1.57.0</google-auth.version>
     <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>

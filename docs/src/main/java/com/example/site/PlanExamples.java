@@ -4,7 +4,6 @@ import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
-import io.kubernetes.client.openapi.models.V1Deployment;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -16,18 +15,6 @@ import java.time.temporal.ChronoUnit;
 /** More that a plan can do. */
 final class PlanExamples {
     private PlanExamples() {}
-
-    // region delete
-    /** Deletes owned Deployments that are not desired any more, for example after a release has renamed them. */
-    static Plan<SiteStatus> deleteOthers(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
-        for (V1Deployment deployment : seen.owned(V1Deployment.class)) {
-            if (!deployment.getMetadata().getName().equals(seen.meta().name())) {
-                plan = plan.delete(deployment);
-            }
-        }
-        return plan;
-    }
-    // endregion
 
     // region requeue
     /** Reconciles again at midnight, when no watched object changes. */

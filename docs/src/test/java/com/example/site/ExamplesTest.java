@@ -8,8 +8,6 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
@@ -23,7 +21,6 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -31,17 +28,6 @@ import org.junit.jupiter.api.Test;
 class ExamplesTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String SITE = "/apis/example.com/v1/namespaces/default/sites/hello";
-
-    @Test
-    void deletesDeploymentsThatAreNotDesired() {
-        var old = new V1Deployment().metadata(new V1ObjectMeta().name("old").uid("1"));
-        var desired =
-                new V1Deployment().metadata(new V1ObjectMeta().name("hello").uid("2"));
-        var seen = site().owned(V1Deployment.class, List.of(old, desired)).build();
-        var steps = PlanExamples.deleteOthers(seen, Plan.of(new SiteStatus(0))).steps();
-        assertThat(steps).hasSize(1);
-        assertThat(((Step.Delete) steps.get(0)).target().key().name()).isEqualTo("old");
-    }
 
     @Test
     void reconcilesAgainAtMidnight() {

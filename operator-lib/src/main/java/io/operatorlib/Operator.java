@@ -8,6 +8,9 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.DryRun;
+import io.operatorlib.internal.install.HelmChart;
+import io.operatorlib.internal.install.InstallManifest;
+import io.operatorlib.internal.install.InstallOptions;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Tracing;
@@ -81,7 +84,10 @@ public final class Operator {
         return Stream.concat(list.stream(), Stream.of(more)).toList();
     }
 
-    /** Restricts the operator to these namespaces; an empty list means all. */
+    /**
+     * Restricts the operator to these namespaces; an empty list means all. When it is {@link #run} or {@link #serve served},
+     * the names in the variable {@code OPERATORLIB_NAMESPACES} replace them. The {@link #installManifest} sets it.
+     */
     public Operator namespaces(List<String> names) {
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));
         return new Operator(parts.withNamespaces(names));
@@ -184,6 +190,16 @@ public final class Operator {
         return new Operator(parts.withAdmission(plus(parts.admission(), webhook)));
     }
 
+    /** Sets what the {@link #installManifest} and the Helm chart need beyond the operator's definition. */
+    public Operator installation(Installation other) {
+        return new Operator(parts.withInstallation(other));
+    }
+
+    /** What {@link #installation(Installation)} has set, or the defaults. */
+    public Installation installation() {
+        return parts.installation();
+    }
+
     /**
      * Sets what to do about the CRDs at startup.
      *
@@ -217,6 +233,30 @@ public final class Operator {
     /** The operator's name, which is also the field manager of all that it applies. */
     public String name() {
         return parts.name();
+    }
+
+    /**
+     * Everything that installs this operator, in YAML: its CRDs, a ServiceAccount with the roles that it needs, a
+     * Deployment, the Service of its webhooks, and a disruption budget. The same text for the same operator and options.
+     *
+     * <pre>{@code
+     * operator.installManifest("--image", "registry.example.com/site-operator:1", "--watch", "shop,billing");
+     * }</pre>
+     *
+     * <ul>
+     *   <li>{@code --image IMAGE}: required, unless the {@link Installation} has one
+     *   <li>{@code --namespace NAME}: an existing namespace to run in; by default a new one with the operator's name
+     *   <li>{@code --watch NAME,NAME}: the only namespaces to watch; by default the {@link #namespaces}
+     *   <li>{@code --replicas NUMBER}: by default two with {@link #leaderElection}, else one
+     *   <li>{@code --env NAME=VALUE}: an environment variable; can be repeated
+     *   <li>{@code --skip-crds}: leaves the CRDs to the operator
+     * </ul>
+     *
+     * @throws IllegalArgumentException if an option is unknown, or its value cannot be used
+     * @throws IllegalStateException if the operator would not work in a pod, or its {@link Installation} does not fit it
+     */
+    public String installManifest(String... options) {
+        return InstallManifest.yaml(parts.definition(), List.of(options));
     }
 
     /**
@@ -269,7 +309,12 @@ public final class Operator {
      *     if admission webhooks have no server
      */
     public RunningOperator serve(OperatorEnvironment environment) {
-        return parts.serve(environment);
+        return asInstalled().serve(environment);
+    }
+
+    private OperatorParts asInstalled() {
+        var watched = InstallOptions.namespaces(System.getenv().getOrDefault(InstallOptions.NAMESPACES, ""));
+        return watched.isEmpty() ? parts : parts.withNamespaces(watched);
     }
 
     /**
@@ -298,7 +343,7 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(name(), parts.controllers(), parts.engineSettingsInPod(), environment).run(atMost);
+        return new DryRun(name(), parts.controllers(), asInstalled().engineSettingsInPod(), environment).run(atMost);
     }
 
     /**
@@ -322,12 +367,25 @@ public final class Operator {
      * {@code rbac} its {@link #rbacManifests}, with {@code dry-run} what it would do on that cluster now. The older
      * arguments {@code definitions} and {@code roles} print the same as {@code crds} and {@code rbac}.
      *
+     * <p>With {@code manifest} and options it prints its {@link #installManifest}, or writes it to {@code --output FILE}.
+     * With {@code chart FOLDER} it writes a Helm chart of the same objects, for which {@code --image}, {@code --watch},
+     * {@code --replicas} and {@code --env} set the defaults, and {@code --version} the version.
+     *
      * @param arguments the program's arguments
      * @throws IllegalArgumentException if there are other arguments
      * @throws IllegalStateException if no cluster is found, or if the conversion webhook is behind a Service and this
      *     process does not run in a pod
      */
     public void run(String... arguments) {
+        List<String> options = Stream.of(arguments).skip(1).toList();
+        switch (arguments.length == 0 ? "" : arguments[0]) {
+            case "manifest" -> OperatorProcess.print(InstallManifest.run(parts.definition(), options));
+            case "chart" -> HelmChart.write(parts.definition(), options);
+            default -> runWithoutOptions(arguments);
+        }
+    }
+
+    private void runWithoutOptions(String... arguments) {
         switch (String.join(" ", arguments)) {
             case "" -> OperatorProcess.run(name(), parts.tracing(), this::serve);
             case "crds", "definitions" -> OperatorProcess.print(crdManifests());
@@ -335,7 +393,8 @@ public final class Operator {
             case "dry-run" -> OperatorProcess.print(dryRun());
             default ->
                 throw new IllegalArgumentException(name() + " does not know " + List.of(arguments)
-                        + ": it works without an argument, and prints with one of crds, rbac, dry-run");
+                        + ": it works without an argument, prints with one of manifest, crds, rbac, dry-run,"
+                        + " and writes a Helm chart with chart FOLDER");
         }
     }
 

@@ -16,6 +16,7 @@ import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.FieldManagers;
+import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
 import io.operatorlib.internal.webhook.AdmissionPhase;
@@ -93,6 +94,32 @@ abstract class OperatorParts {
 
     abstract List<MeterBinder> metrics();
 
+    @Value.Default
+    Installation installation() {
+        return Installation.defaults();
+    }
+
+    OperatorDefinition definition() {
+        requireWebhookServer();
+        String own = OperatorDefinition.OWN_NAMESPACE;
+        LeaderElection election = chosenElection();
+        ShardSettings shard = shardSettings(election);
+        var placed = ImmutableOperatorParts.copyOf(this)
+                .withConversion(conversion().map(server -> server.namespace(own)))
+                .withElection(election != null && election.namespace().isEmpty() ? election.namespace(own) : election);
+        return new OperatorDefinition(
+                name(),
+                shard == null ? "" : shard.name(),
+                namespaces(),
+                election != null,
+                port(),
+                conversion().orElse(null),
+                crds(),
+                policy(),
+                watched -> placed.withNamespaces(watched).permissions(),
+                installation().settings());
+    }
+
     String rbacManifests() {
         LeaderElection election = chosenElection();
         boolean assumed = (election != null && election.namespace().isEmpty())
@@ -141,12 +168,16 @@ abstract class OperatorParts {
         return permissions;
     }
 
-    RunningOperator serve(OperatorEnvironment environment) {
+    private void requireWebhookServer() {
         if (!admission().isEmpty() && conversion().isEmpty()) {
             throw new IllegalStateException(
                     "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name()
                             + "\"))");
         }
+    }
+
+    RunningOperator serve(OperatorEnvironment environment) {
+        requireWebhookServer();
         EngineSettings settings = engineSettingsInPod(); // throws before anything has started
         LeaderElection here = electionInPod();
         String pod = System.getenv().getOrDefault("POD_IP", "");

@@ -12,6 +12,7 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -36,9 +37,10 @@ public final class OperatorProcess {
         static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
     }
 
-    /** Prints to standard output. */
+    /** Prints to standard output, in UTF-8 whatever the locale is: kubectl reads it so. */
     public static void print(String text) {
-        System.out.print(text);
+        System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+        System.out.flush();
     }
 
     /**

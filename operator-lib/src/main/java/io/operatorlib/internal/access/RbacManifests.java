@@ -1,6 +1,9 @@
 package io.operatorlib.internal.access;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,6 +82,22 @@ public final class RbacManifests {
                                         : "  resourceNames: [" + YamlWriter.text(rule.object()) + "]\n")
                         .append("  verbs: [" + String.join(", ", rule.verbs()) + "]\n"));
         return text.toString();
+    }
+
+    /** The rules of one role with these permissions. */
+    public static JsonArray ruleTrees(List<RequiredPermission> some) {
+        var trees = new JsonArray();
+        rules(some).forEach((rule, resources) -> {
+            var tree = new JsonObject();
+            tree.add("apiGroups", Json.array(List.of(rule.group())));
+            tree.add("resources", Json.array(resources));
+            if (!rule.object().isEmpty()) {
+                tree.add("resourceNames", Json.array(List.of(rule.object())));
+            }
+            tree.add("verbs", Json.array(rule.verbs()));
+            trees.add(tree);
+        });
+        return trees;
     }
 
     private record Rule(String group, String object, List<String> verbs) {}

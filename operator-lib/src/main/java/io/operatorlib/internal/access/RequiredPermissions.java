@@ -35,17 +35,24 @@ public final class RequiredPermissions {
 
     // by resource, verb and namespace, so that a permission that is always needed stays so
     private final Map<List<?>, RequiredPermission> all = new LinkedHashMap<>();
+    private final List<String> crdNames;
 
     /** The permissions of an operator. */
     public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
-        var permissions = new RequiredPermissions();
+        var permissions = new RequiredPermissions(crds);
         crds.forEach(crd -> permissions.add(crd, policy));
         controllers.forEach(permissions::add);
         permissions.add(EVENTS, "", "", Need.ALWAYS, List.of("create", "patch"));
         return permissions;
     }
 
-    private RequiredPermissions() {}
+    private RequiredPermissions(List<Crd> crds) {
+        this.crdNames = crds.stream().map(Crd::name).toList();
+    }
+
+    private static String crdName(Kind<?, ?> kind) {
+        return kind.plural() + "." + kind.group();
+    }
 
     /** Adds the permissions for a leader election whose namespace is set. */
     public void electing(LeaderElection election) {
@@ -79,6 +86,10 @@ public final class RequiredPermissions {
         }
         for (Conversion<?, ?> conversion : server.conversions()) {
             addIn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
+            if (crdNames.contains(crdName(conversion.hub()))) {
+                // the server writes its CA bundle under every policy
+                add(CRDS, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
+            }
         }
     }
 
@@ -106,7 +117,7 @@ public final class RequiredPermissions {
     }
 
     /** The permissions with one of these needs. */
-    List<RequiredPermission> of(Need... needs) {
+    public List<RequiredPermission> of(Need... needs) {
         return all.values().stream()
                 .filter(permission -> List.of(needs).contains(permission.need()))
                 .toList();
@@ -135,6 +146,9 @@ public final class RequiredPermissions {
         }
         if (!controller.finalizers().isEmpty()) {
             add(primary, "", "", Need.ALWAYS, List.of("patch"));
+        } else if (crdNames.contains(crdName(kind))) {
+            // plans keep annotations on their resource; on the kinds of others, that has to be declared
+            add(primary, "", "", Need.IF_PLANNED, List.of("patch"));
         }
         if (!controller.owned().isEmpty()) {
             // an owner reference with blockOwnerDeletion requires the permission to update the finalizers of the owner

@@ -1,0 +1,114 @@
+package io.operatorlib.enginetests.install;
+
+import static io.operatorlib.enginetests.install.Operators.FULL;
+import static io.operatorlib.enginetests.install.Operators.PLAIN;
+import static io.operatorlib.enginetests.install.Operators.container;
+import static io.operatorlib.enginetests.install.Operators.objects;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Operator;
+import io.operatorlib.Shard;
+import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.internal.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Programs;
+
+/** What Helm 3 and 4 render from a generated chart. */
+@Timeout(120)
+class GeneratedChartIT {
+    @TempDir
+    Path folder;
+
+    static List<Path> helms() {
+        return List.of(Programs.helm(), Programs.helm4());
+    }
+
+    private String run(Path helm, int exitCode, String arguments) throws Exception {
+        var command = new ArrayList<>(List.of(helm.toString()));
+        command.addAll(List.of(arguments.split(" ")));
+        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+
+    private void assertSame(Path helm, Operator operator, String ofHelm, String ofManifest) throws Exception {
+        operator.run("chart", folder.toString());
+        var expected = new ArrayList<>(objects(operator.installManifest(ofManifest.split(" "))));
+        expected.removeIf(object -> Json.text(object, "kind").equals("Namespace"));
+        assertThat(objects(run(helm, 0, "template . --include-crds " + ofHelm)))
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void theChartHasTheObjectsOfTheManifest(Path helm) throws Exception {
+        assertSame(helm, PLAIN.namespaces(List.of("a")), "-n 123", "--namespace=123");
+        assertSame(helm, FULL, "-n web", "--skip-crds");
+        assertSame(helm, FULL.crdPolicy(CrdPolicy.CHECK), "-n web --set replicas=1", "--replicas=1");
+        assertSame(helm, FULL.shard(Shard.named("east").withLabels("a")), "-n web", "--skip-crds");
+        assertSame(
+                helm,
+                FULL,
+                "-n on --set-string watchNamespaces={on,123},image=b:2,env[0].name=TEXT,env[0].value=no",
+                "--skip-crds --namespace=on --watch=on,123 --image=b:2 --env=TEXT=no");
+        run(helm, 0, "lint --strict .");
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void eachValueReachesItsObject(Path helm) throws Exception {
+        FULL.run("chart", folder.toString());
+        Files.writeString(folder.resolve("mine.yaml"), """
+                resources: {limits: {memory: 77Mi}}
+                securityContext: {runAsGroup: 1000650001}
+                podSecurityContext: {runAsUser: null}
+                affinity: null
+                nodeSelector: {pool: system}
+                tolerations: [{key: dedicated}]
+                topologySpreadConstraints: [{topologyKey: zone}]
+                imagePullSecrets: [{name: mirror}]
+                priorityClassName: high
+                podLabels: {tier: "1"}
+                podAnnotations: {inject: "false"}
+                serviceAccountAnnotations: {role: reader}
+                """);
+
+        String manifest = run(helm, 0, "template . -f mine.yaml");
+
+        assertThat(container(manifest).toString()).contains("77Mi", "192Mi", "1000650001");
+        assertThat(manifest)
+                .contains("pool: system", "key: dedicated", "topologyKey: zone", "name: mirror", "role: reader")
+                .contains("priorityClassName: high", "tier: \"1\"", "inject: \"false\"")
+                .doesNotContain("runAsUser", "affinity");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--set replica=1, replica",
+        "--set replicas=2, no leader election",
+        "--set watchNamespaces=null, name them in watchNamespaces",
+        "--set podLabels.app=other, selects by it",
+        "--set env[0].name=POD_NAME, sets POD_NAME itself",
+        "-n other, install it there"
+    })
+    void badValuesAreRefused(String option, String message) throws Exception {
+        PLAIN.webhookServer(ConversionServer.behindService("web").namespace("fixed"))
+                .namespaces(List.of("a"))
+                .run("chart", folder.toString());
+
+        assertThat(run(Programs.helm(), 1, "template . -n fixed " + option)).contains(message);
+    }
+}

@@ -1,0 +1,185 @@
+package io.operatorlib.internal.install;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.pods.TemplateMerge;
+import io.operatorlib.internal.yaml.YamlReader;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The objects that the manifest and the chart share, without a namespace. Each call returns new trees. */
+final class InstallObjects {
+    // the operator needs up to 25 seconds to stop
+    private static final String POD = """
+            metadata:
+              labels: {app: "%1$s"}
+            spec:
+              serviceAccountName: "%1$s"
+              terminationGracePeriodSeconds: 30
+              affinity:
+                podAntiAffinity:
+                  preferredDuringSchedulingIgnoredDuringExecution:
+                  - weight: 100
+                    podAffinityTerm:
+                      topologyKey: kubernetes.io/hostname
+                      labelSelector: {matchLabels: {app: "%1$s"}}
+              securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+              containers:
+              - name: "%2$s"
+                image: "%3$s"
+                env:
+                - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+                - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+                - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+                resources: {requests: {cpu: 100m, memory: 192Mi}, limits: {memory: 384Mi}}
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+                  capabilities: {drop: [ALL]}
+            """;
+
+    // the startup probe gives a JVM on a busy node five minutes
+    private static final String PROBES = """
+            startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1, failureThreshold: 300}
+            livenessProbe: {httpGet: {path: /healthz, port: http}, timeoutSeconds: 5, periodSeconds: 10, failureThreshold: 3}
+            readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 2}
+            """;
+
+    /** The label that the pods of all shards have, because they share the webhook's Service. */
+    private static final String ALL_SHARDS = "app.kubernetes.io/name";
+
+    private final OperatorDefinition operator;
+    private final InstallOptions options;
+
+    InstallObjects(OperatorDefinition operator, InstallOptions options) {
+        this.operator = operator;
+        this.options = options;
+    }
+
+    JsonObject account() {
+        return object("v1", "ServiceAccount", operator.instance());
+    }
+
+    /** The Deployment, without the variable for the watched namespaces. */
+    JsonObject deployment() {
+        JsonObject spec = tree("replicas: " + options.replicas());
+        if (!operator.elected()) {
+            // a rolling update would let the old and the new pod reconcile at once
+            spec.add("strategy", tree("type: Recreate"));
+        }
+        spec.add("selector", selector());
+        spec.add("template", pod());
+        JsonObject deployment = object("apps/v1", "Deployment", operator.instance());
+        Json.object(deployment, "metadata").add("labels", entry("app", operator.instance()));
+        return Json.with(deployment, "spec", spec);
+    }
+
+    private JsonObject pod() {
+        JsonObject pod = tree(POD.formatted(operator.instance(), operator.name(), options.image()));
+        if (!operator.shard().isEmpty()) {
+            Json.object(pod, "metadata", "labels").addProperty(ALL_SHARDS, operator.name());
+        }
+        addPorts(container(pod));
+        for (JsonObject patch : operator.settings().podPatches()) {
+            pod = TemplateMerge.merged(pod, patch.deepCopy());
+        }
+        JsonObject container = container(pod);
+        container.addProperty("image", options.image());
+        options.env().forEach((name, value) -> setVariable(container, name, value));
+        check(pod);
+        return pod;
+    }
+
+    private void addPorts(JsonObject container) {
+        var ports = new JsonArray();
+        if (operator.httpPort() > 0) {
+            ports.add(tree("name: http\ncontainerPort: " + operator.httpPort()));
+            container.asMap().putAll(tree(PROBES).asMap());
+        }
+        ConversionServer webhook = operator.webhook();
+        if (webhook != null) {
+            ports.add(tree("name: webhook\ncontainerPort: " + webhook.port()));
+        }
+        if (!ports.isEmpty()) {
+            container.add("ports", ports);
+        }
+    }
+
+    private void check(JsonObject pod) {
+        if (!Json.text(pod, "metadata", "labels", "app").equals(operator.instance())
+                || !Json.text(pod, "spec", "serviceAccountName").equals(operator.instance())) {
+            throw new IllegalStateException(
+                    "the pod template must keep the label app and the serviceAccountName: other objects refer to them");
+        }
+        for (JsonObject container : Json.objects(pod, "spec", "containers")) {
+            if (Json.text(container, "image").isEmpty()) {
+                throw new IllegalStateException("the pod template adds the container " + Json.text(container, "name")
+                        + " without an image. To change the operator's container, name it " + operator.name());
+            }
+        }
+    }
+
+    /** The operator's container in a pod template. */
+    JsonObject container(JsonObject pod) {
+        return Json.objects(pod, "spec", "containers").stream()
+                .filter(container -> Json.text(container, "name").equals(operator.name()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalStateException("the pod template must keep the container " + operator.name()));
+    }
+
+    /** Puts the variable last, so that its value can refer to the others. */
+    static void setVariable(JsonObject container, String name, String value) {
+        var env = new JsonArray();
+        Json.objects(container, "env").stream()
+                .filter(variable -> !Json.text(variable, "name").equals(name))
+                .forEach(env::add);
+        env.add(Json.with(entry("name", name), "value", new JsonPrimitive(value)));
+        container.add("env", env);
+    }
+
+    /** For several replicas. One that is not ready does not hold up the drain of its node. */
+    JsonObject budget() {
+        JsonObject spec = tree("maxUnavailable: 1\nunhealthyPodEvictionPolicy: AlwaysAllow");
+        spec.add("selector", selector());
+        return Json.with(object("policy/v1", "PodDisruptionBudget", operator.instance()), "spec", spec);
+    }
+
+    /** The other objects of the operator's namespace. */
+    List<JsonObject> others() {
+        return Stream.concat(
+                        Stream.ofNullable(operator.webhook()).map(this::service),
+                        operator.settings().namespacedObjects().stream().map(JsonObject::deepCopy))
+                .toList();
+    }
+
+    private JsonObject service(ConversionServer webhook) {
+        JsonObject spec = tree("ports: [{name: webhook, port: 443, targetPort: webhook}]");
+        spec.add("selector", entry(operator.shard().isEmpty() ? "app" : ALL_SHARDS, operator.name()));
+        if (!webhook.conversions().isEmpty()) {
+            // a replica is ready only after the API server has had an object converted
+            spec.addProperty("publishNotReadyAddresses", true);
+        }
+        return Json.with(object("v1", "Service", webhook.service()), "spec", spec);
+    }
+
+    private JsonObject selector() {
+        return Json.with(new JsonObject(), "matchLabels", entry("app", operator.instance()));
+    }
+
+    private static JsonObject entry(String key, String value) {
+        return Json.with(new JsonObject(), key, new JsonPrimitive(value));
+    }
+
+    static JsonObject object(String apiVersion, String kind, String name) {
+        return tree("apiVersion: %s\nkind: %s\nmetadata: {name: \"%s\"}".formatted(apiVersion, kind, name));
+    }
+
+    /** Only checked names and numbers may be part of the text. */
+    static JsonObject tree(String yaml) {
+        return YamlReader.STRICT.documents(yaml).get(0).getAsJsonObject();
+    }
+}

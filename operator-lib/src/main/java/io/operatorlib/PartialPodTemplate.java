@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * A part of a pod template that users write in a spec, and that the operator merges over its own.
  *
  * <pre>{@code
- * record SiteSpec(String image, @Nullable PartialPodTemplate podTemplate) {}
+ * record SiteSpec(String image, @Default("{}") PartialPodTemplate podTemplate) {}
  *
- * var partial = Objects.requireNonNullElse(seen.spec().podTemplate(), PartialPodTemplate.EMPTY);
+ * var partial = seen.spec().podTemplate();
  * if (!partial.problems().isEmpty()) {
  *     return plan.condition(Condition.ready(false, "SpecInvalid", String.join("; ", partial.problems())));
  * }
- * deployment.getSpec().template(partial.mergedOver(own));
+ * return plan.apply(Resources.deployment(meta, labels, replicas, partial.mergedOver(own)));
  * }</pre>
  *
  * <p>The merge is that of {@code kubectl patch}: containers, variables and volumes are merged by their names, mounts by their

@@ -5,16 +5,31 @@ import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.RbacV1Subject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1HTTPIngressPath;
+import io.kubernetes.client.openapi.models.V1HTTPIngressRuleValue;
+import io.kubernetes.client.openapi.models.V1Ingress;
+import io.kubernetes.client.openapi.models.V1IngressBackend;
+import io.kubernetes.client.openapi.models.V1IngressRule;
+import io.kubernetes.client.openapi.models.V1IngressServiceBackend;
+import io.kubernetes.client.openapi.models.V1IngressSpec;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1RoleRef;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1ServiceBackendPort;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
+import io.operatorlib.internal.json.Codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -26,7 +41,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds what many operators need: Services, PersistentVolumeClaims, RoleBindings, and hashes of configuration. */
+/**
+ * Builds what many operators need: workloads, Services, Ingresses, PersistentVolumeClaims, RoleBindings, and hashes of
+ * configuration. The results are client-java's models, which the caller may change. {@link Pods} has the parts of a pod.
+ */
 public final class Resources {
     /** 128 bits: no collision by chance, and short enough for a label. */
     private static final int HASH_BYTES = 16;
@@ -124,6 +142,53 @@ public final class Resources {
         var service = service(meta, selector, ports);
         Objects.requireNonNull(service.getSpec()).clusterIP("None").publishNotReadyAddresses(true);
         return service;
+    }
+
+    /**
+     * An Ingress that leads all paths of a host to a Service.
+     *
+     * @param host null for all hosts
+     * @param port the name of the Service's port
+     */
+    public static V1Ingress ingress(V1ObjectMeta meta, @Nullable String host, String service, String port) {
+        var backend = new V1IngressServiceBackend().name(service).port(new V1ServiceBackendPort().name(port));
+        var path =
+                new V1HTTPIngressPath().path("/").pathType("Prefix").backend(new V1IngressBackend().service(backend));
+        var rule = new V1IngressRule().host(host).http(new V1HTTPIngressRuleValue().addPathsItem(path));
+        return new V1Ingress().metadata(meta).spec(new V1IngressSpec().addRulesItem(rule));
+    }
+
+    /**
+     * A Deployment with a copy of the template. The labels of the selector are added to the copy, over any that a user's
+     * {@link PartialPodTemplate} has set.
+     */
+    public static V1Deployment deployment(
+            V1ObjectMeta meta, Map<String, String> selector, int replicas, V1PodTemplateSpec template) {
+        return new V1Deployment()
+                .metadata(meta)
+                .spec(new V1DeploymentSpec()
+                        .replicas(replicas)
+                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .template(selected(template, selector)));
+    }
+
+    /** A StatefulSet, built like a {@link #deployment}. For DNS names of its pods, set {@code serviceName} in its spec. */
+    public static V1StatefulSet statefulSet(
+            V1ObjectMeta meta, Map<String, String> selector, int replicas, V1PodTemplateSpec template) {
+        return new V1StatefulSet()
+                .metadata(meta)
+                .spec(new V1StatefulSetSpec()
+                        .replicas(replicas)
+                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .template(selected(template, selector)));
+    }
+
+    private static V1PodTemplateSpec selected(V1PodTemplateSpec template, Map<String, String> selector) {
+        var copy = Codec.SHARED.decode(V1PodTemplateSpec.class, Codec.SHARED.encodeObject(template));
+        var meta = Objects.requireNonNullElseGet(copy.getMetadata(), V1ObjectMeta::new);
+        var labels = new TreeMap<String, String>(Objects.requireNonNullElse(meta.getLabels(), Map.of()));
+        labels.putAll(selector);
+        return copy.metadata(meta.labels(labels));
     }
 
     /**

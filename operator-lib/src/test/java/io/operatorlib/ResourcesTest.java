@@ -2,11 +2,15 @@ package io.operatorlib;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
+import io.operatorlib.internal.json.Codec;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -59,5 +63,32 @@ class ResourcesTest {
                         step -> assertThat(step.patch())
                                 .isEqualTo(Map.of("metadata", Map.of("labels", Map.of("role", "replica")))));
         assertThat(plan.label(pod, "role", null).steps()).hasSize(1);
+    }
+
+    @Test
+    void aUsersTemplateCannotBreakTheSelectorOfAWorkload() {
+        var labels = Map.of("app", "other", "team", "a");
+        var template = new V1PodTemplateSpec().metadata(new V1ObjectMeta().labels(labels));
+        var selector = Map.of("app", "web");
+
+        assertThat(List.of(
+                        Resources.deployment(new V1ObjectMeta(), selector, 2, template),
+                        Resources.statefulSet(new V1ObjectMeta(), selector, 2, template)))
+                .allSatisfy(workload -> assertThat(workload)
+                        .extracting("spec.replicas", "spec.selector.matchLabels", "spec.template.metadata.labels")
+                        .containsExactly(2, selector, Map.of("app", "web", "team", "a")));
+        assertThat(template).extracting("metadata.labels").isEqualTo(labels);
+        assertThat(Resources.deployment(new V1ObjectMeta(), selector, 1, new V1PodTemplateSpec()))
+                .extracting("spec.template.metadata.labels")
+                .isEqualTo(selector);
+    }
+
+    @Test
+    void anIngressLeadsAllPathsOfItsHostToTheService() {
+        var ingress = Resources.ingress(new V1ObjectMeta(), "example.com", "web", "http");
+
+        assertThat(Codec.SHARED.encodeObject(ingress).get("spec")).isEqualTo(JsonParser.parseString("""
+                {"rules": [{"host": "example.com", "http": {"paths": [{"path": "/", "pathType": "Prefix",
+                  "backend": {"service": {"name": "web", "port": {"name": "http"}}}}]}}]}"""));
     }
 }

@@ -4,11 +4,11 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Observed;
+import io.operatorlib.Pods;
 import io.operatorlib.Resources;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Renders an instance's pod and its volume. */
 final class InstancePod {
     /**
-     * The fields that all pods share. User 999 is {@code postgres} in PostgreSQL's official images. In the grace period
-     * PostgreSQL sends the rest of the log to the replicas and writes a checkpoint.
+     * The fields that all pods share. In the grace period PostgreSQL sends the rest of the log to the replicas and writes a
+     * checkpoint.
      */
     private static final String TEMPLATE = """
             spec:
@@ -29,8 +29,6 @@ final class InstancePod {
               enableServiceLinks: false
               subdomain: "%1$s"
               serviceAccountName: "%1$s-instance"
-              securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999,
-                fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
               containers:
               - name: postgres
                 env:
@@ -47,13 +45,14 @@ final class InstancePod {
                 volumeMounts:
                 - {name: data, mountPath: /var/lib/postgresql}
                 - {name: tmp, mountPath: /tmp}
-                securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true,
-                  capabilities: {drop: [ALL]}}
               volumes:
               - {name: tmp, emptyDir: {}}
             """;
 
     static final String CONTAINER = "postgres";
+
+    /** {@code postgres} in PostgreSQL's official images. */
+    private static final long USER = 999;
 
     private InstancePod() {}
 
@@ -63,28 +62,26 @@ final class InstancePod {
 
     static V1Pod pod(Observed<ClusterSpec, ?> seen, String name, PodTemplate from) {
         String template = TEMPLATE.formatted(seen.meta().name(), from.leaseSeconds());
-        var volume = new V1Volume().name("data");
         // the volume of an instance stays in use if the spec does not ask for one any more, which is refused
-        if (seen.spec().storage() == null
-                && seen.owned(V1PersistentVolumeClaim.class, name).isEmpty()) {
-            volume.emptyDir(new V1EmptyDirVolumeSource());
-        } else {
-            volume.persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(name));
-        }
+        boolean ephemeral = seen.spec().storage() == null
+                && seen.owned(V1PersistentVolumeClaim.class, name).isEmpty();
+        var volume = ephemeral
+                ? new V1Volume().name("data").emptyDir(new V1EmptyDirVolumeSource())
+                : Pods.claimVolume("data", name);
         V1Pod pod = Yaml.loadAs(template, V1Pod.class)
                 .metadata(meta(seen, name).putAnnotationsItem(PodTemplate.ANNOTATION, from.json()));
         from.labels().forEach(Objects.requireNonNull(pod.getMetadata())::putLabelsItem);
-        Objects.requireNonNull(pod.getSpec()).hostname(name).addVolumesItem(volume);
-        container(pod).image(from.imageName()).resources(from.resources());
+        Objects.requireNonNull(pod.getSpec())
+                .hostname(name)
+                .securityContext(Pods.restrictedPod(USER))
+                .addVolumesItem(volume);
+        container(pod).image(from.imageName()).resources(from.resources()).securityContext(Pods.restrictedContainer());
         return pod;
     }
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */
     static V1Container container(V1Pod pod) {
-        return Objects.requireNonNull(pod.getSpec()).getContainers().stream()
-                .filter(container -> CONTAINER.equals(container.getName()))
-                .findFirst()
-                .orElseThrow();
+        return Pods.container(pod, CONTAINER).orElseThrow();
     }
 
     /** A patch that restarts a pod's container with the image of another template. */

@@ -2,14 +2,12 @@ package io.operatorlib.postgres;
 
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.PodProblem;
+import io.operatorlib.Pods;
 import io.operatorlib.postgres.PodTemplate.Change;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The parts of an instance's pod on which decisions depend.
@@ -34,7 +32,7 @@ record PodState(
         String replaced =
                 meta.getAnnotations() == null ? null : meta.getAnnotations().get(REPLACED);
         boolean restarting = replaced != null && container(pod).orElse(replaced).equals(replaced);
-        boolean ready = isReady(pod);
+        boolean ready = Pods.isReady(pod);
         return new PodState(
                 template,
                 change == Change.POD && !hasVolume(pod) ? Change.INSTANCE : change,
@@ -65,19 +63,6 @@ record PodState(
 
     /** The ID of the container that the pod runs, or ran last. */
     static Optional<String> container(V1Pod pod) {
-        return containers(pod)
-                .filter(status -> InstancePod.CONTAINER.equals(status.getName()))
-                .map(V1ContainerStatus::getContainerID)
-                .filter(Objects::nonNull)
-                .findFirst();
-    }
-
-    private static boolean isReady(V1Pod pod) {
-        return Optional.ofNullable(pod.getStatus()).map(V1PodStatus::getConditions).orElse(List.of()).stream()
-                .anyMatch(condition -> "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
-    }
-
-    private static Stream<V1ContainerStatus> containers(V1Pod pod) {
-        return Optional.ofNullable(pod.getStatus()).map(V1PodStatus::getContainerStatuses).orElse(List.of()).stream();
+        return Pods.containerStatus(pod, InstancePod.CONTAINER).map(V1ContainerStatus::getContainerID);
     }
 }

@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.backup;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1ConfigMapVolumeSource;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1CronJobSpec;
@@ -18,6 +17,7 @@ import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Observed;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.Containers;
 import io.operatorlib.etcd.internal.cluster.pods.InheritedSettings;
@@ -208,9 +208,7 @@ public final class BackupResources {
         if (source.resource().isPresent()) {
             container.addVolumeMountsItem(
                     new V1VolumeMount().name(CLUSTER).mountPath(CLUSTER_MOUNT).readOnly(true));
-            spec.addVolumesItem(new V1Volume()
-                    .name(CLUSTER)
-                    .configMap(new V1ConfigMapVolumeSource().name(BackupNames.common(seen.meta()))));
+            spec.addVolumesItem(Pods.configMapVolume(CLUSTER, BackupNames.common(seen.meta())));
         }
         return spec.addContainersItem(container);
     }
@@ -230,7 +228,7 @@ public final class BackupResources {
                 // the image limits Java to its fast compiler, with which hashes and TLS take twice the time
                 .addEnvItem(new V1EnvVar().name("JDK_JAVA_OPTIONS").value("-XX:TieredStopAtLevel=4"))
                 .terminationMessagePolicy("FallbackToLogsOnError")
-                .securityContext(PodOverrides.containerSecurity())
+                .securityContext(Pods.restrictedContainer())
                 .addVolumeMountsItem(new V1VolumeMount().name(SCRATCH).mountPath("/tmp"));
     }
 

@@ -5,11 +5,11 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1EnvVarSource;
 import io.kubernetes.client.openapi.models.V1KeyToPath;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.ArrayList;
@@ -284,9 +284,7 @@ public record SnapshotAccess(
         var volumes = new ArrayList<V1Volume>();
         caVolume().ifPresent(volumes::add);
         if (volume != null) {
-            volumes.add(new V1Volume()
-                    .name(VOLUME)
-                    .persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(volume.claimName())));
+            volumes.add(Pods.claimVolume(VOLUME, volume.claimName()));
         }
         if (!secret().isEmpty()) {
             volumes.add(new V1Volume()

@@ -7,13 +7,13 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Meta;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.backup.BackupResources;
 import io.operatorlib.etcd.internal.backup.ClientCertificate;
 import io.operatorlib.etcd.internal.backup.SnapshotAccess;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.pods.Containers;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
-import io.operatorlib.etcd.internal.cluster.pods.PodOverrides;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
@@ -253,7 +253,7 @@ public record SeedRestore(
                         "--mark-compacted"))
                 .terminationMessagePolicy("FallbackToLogsOnError")
                 .resources(seed.resources())
-                .securityContext(PodOverrides.containerSecurity())
+                .securityContext(Pods.restrictedContainer())
                 .addVolumeMountsItem(new V1VolumeMount().name(seed.dataVolume()).mountPath(seed.mount()));
     }
 }

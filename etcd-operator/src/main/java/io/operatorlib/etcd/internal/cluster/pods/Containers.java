@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.PodProblem;
+import io.operatorlib.Pods;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,11 +23,13 @@ public final class Containers {
     /** The annotation that names the container for {@code kubectl logs} and {@code kubectl exec}. */
     public static final String DEFAULT = "kubectl.kubernetes.io/default-container";
 
+    private final V1Pod pod;
     private final V1PodStatus status;
     private final String name;
 
     /** @param name of the operator's container */
     public Containers(V1Pod pod, String name) {
+        this.pod = pod;
         this.status = Objects.requireNonNullElseGet(pod.getStatus(), V1PodStatus::new);
         this.name = name;
     }
@@ -42,7 +45,7 @@ public final class Containers {
 
     /** The status of the operator's container; empty if the kubelet has not written it yet. */
     public Optional<V1ContainerStatus> own() {
-        return all(status.getContainerStatuses()).filter(this::isOwn).findFirst();
+        return Pods.containerStatus(pod, name);
     }
 
     /** The other containers that keep the pod from ending. The kubelet stops native sidecars, which are init containers. */

@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.spec.PodSettings;
@@ -52,7 +53,7 @@ public record InheritedSettings(
     /** @param job has the container of the snapshot program only, and may be changed */
     public V1PodTemplateSpec applied(V1PodTemplateSpec job) {
         var settings = settings();
-        var etcd = new V1Container().name(MemberPod.CONTAINER).securityContext(PodOverrides.containerSecurity());
+        var etcd = new V1Container().name(MemberPod.CONTAINER).securityContext(Pods.restrictedContainer());
         var own = new V1PodSpec().securityContext(PodOverrides.podSecurity()).addContainersItem(etcd);
         V1PodSpec member = Objects.requireNonNull(PodOverrides.applied(new V1PodTemplateSpec().spec(own), settings)
                 .getSpec());

@@ -2,8 +2,7 @@ package io.operatorlib.etcd.internal.cluster.pods;
 
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
-import io.kubernetes.client.openapi.models.V1EnvVarSource;
-import io.kubernetes.client.openapi.models.V1ObjectFieldSelector;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,7 +51,6 @@ public final class JoinFlags {
     }
 
     private static V1EnvVar variable(String name, String annotation) {
-        var field = new V1ObjectFieldSelector().fieldPath("metadata.annotations['" + annotation + "']");
-        return new V1EnvVar().name(name).valueFrom(new V1EnvVarSource().fieldRef(field));
+        return Pods.envFromField(name, "metadata.annotations['" + annotation + "']");
     }
 }

@@ -5,12 +5,8 @@ import io.kubernetes.client.openapi.models.V1Affinity;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
-import io.kubernetes.client.openapi.models.V1EnvVar;
-import io.kubernetes.client.openapi.models.V1EnvVarSource;
 import io.kubernetes.client.openapi.models.V1LabelSelector;
-import io.kubernetes.client.openapi.models.V1ObjectFieldSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodAffinityTerm;
 import io.kubernetes.client.openapi.models.V1PodAntiAffinity;
@@ -22,6 +18,7 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.kubernetes.client.openapi.models.V1WeightedPodAffinityTerm;
 import io.operatorlib.Observed;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -204,10 +201,7 @@ public final class MemberPod {
                 .terminationMessagePolicy("FallbackToLogsOnError") // etcd writes the cause of a failure to its log only
                 .addCommandItem("etcd")
                 .args(arguments(tls, name))
-                .addEnvItem(new V1EnvVar()
-                        .name("POD_IP")
-                        .valueFrom(
-                                new V1EnvVarSource().fieldRef(new V1ObjectFieldSelector().fieldPath("status.podIP"))))
+                .addEnvItem(Pods.envFromField("POD_IP", "status.podIP"))
                 .addPortsItem(port("client", EtcdCluster.CLIENT_PORT))
                 .addPortsItem(port("peer", EtcdCluster.PEER_PORT))
                 .addPortsItem(port("metrics", EtcdCluster.METRICS_PORT))
@@ -215,7 +209,7 @@ public final class MemberPod {
                 .startupProbe(probes.startup())
                 .readinessProbe(probes.readiness())
                 .livenessProbe(probes.liveness())
-                .securityContext(PodOverrides.containerSecurity());
+                .securityContext(Pods.restrictedContainer());
         JoinFlags.addVariables(container);
         tls.mount(container);
         if (template.resources() != null) {
@@ -256,16 +250,15 @@ public final class MemberPod {
     }
 
     private V1Volume volume(String name) {
-        var volume = new V1Volume().name(DATA_VOLUME);
         if (template.persistent() != null) {
-            return volume.persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(name));
+            return Pods.claimVolume(DATA_VOLUME, name);
         }
         var storage = template.storage();
         var emptyDir = new V1EmptyDirVolumeSource();
         if (storage != null && storage.emptyDir() != null && storage.emptyDir().sizeLimit() != null) {
             emptyDir.sizeLimit(Quantity.fromString(storage.emptyDir().sizeLimit()));
         }
-        return volume.emptyDir(emptyDir);
+        return new V1Volume().name(DATA_VOLUME).emptyDir(emptyDir);
     }
 
     private @Nullable V1Affinity affinity(Scheduling scheduling) {

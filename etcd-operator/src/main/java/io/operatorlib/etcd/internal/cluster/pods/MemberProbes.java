@@ -1,17 +1,16 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
 import io.kubernetes.client.custom.IntOrString;
-import io.kubernetes.client.openapi.models.V1HTTPGetAction;
+import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Probe;
 import io.kubernetes.client.openapi.models.V1TCPSocketAction;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The probes of a member's container.
@@ -68,29 +67,24 @@ final class MemberProbes {
 
     /** How long the liveness probe of a pod tolerates that etcd serves no reads; empty if it does so for ever. */
     static Optional<Duration> killsWithoutReadsAfter(V1Pod pod) {
-        return Optional.ofNullable(pod.getSpec()).stream()
-                .flatMap(spec -> Stream.ofNullable(spec.getContainers()).flatMap(List::stream))
-                .filter(container -> MemberPod.CONTAINER.equals(container.getName()))
-                .flatMap(container -> Stream.ofNullable(container.getLivenessProbe()))
+        return Pods.container(pod, MemberPod.CONTAINER)
+                .map(V1Container::getLivenessProbe)
                 .filter(probe -> probe.getTcpSocket() == null
                         && (probe.getHttpGet() == null
                                 || !ANSWERS.equals(probe.getHttpGet().getPath())))
                 .map(probe -> Duration.ofSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 1))
-                        .multipliedBy(Objects.requireNonNullElse(probe.getFailureThreshold(), 1) - 1L))
-                .findFirst();
+                        .multipliedBy(Objects.requireNonNullElse(probe.getFailureThreshold(), 1) - 1L));
     }
 
     private V1Probe answers() {
         return template.hasReadyz()
                 ? get(ANSWERS)
-                : probe().tcpSocket(new V1TCPSocketAction().port(new IntOrString(EtcdCluster.METRICS_PORT)));
+                : new V1Probe()
+                        .timeoutSeconds(TIMEOUT_SECONDS)
+                        .tcpSocket(new V1TCPSocketAction().port(new IntOrString(EtcdCluster.METRICS_PORT)));
     }
 
     private static V1Probe get(String path) {
-        return probe().httpGet(new V1HTTPGetAction().path(path).port(new IntOrString(EtcdCluster.METRICS_PORT)));
-    }
-
-    private static V1Probe probe() {
-        return new V1Probe().timeoutSeconds(TIMEOUT_SECONDS);
+        return Pods.httpProbe(path, EtcdCluster.METRICS_PORT).timeoutSeconds(TIMEOUT_SECONDS);
     }
 }

@@ -6,11 +6,10 @@ import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.kubernetes.client.openapi.models.V1PodStatus;
+import io.operatorlib.Pods;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,25 +39,22 @@ public record PodHealth(
     private static final Duration FAILED_AT_ONCE = Duration.ofSeconds(10);
 
     static PodHealth of(V1Pod pod) {
-        var status = Objects.requireNonNullElseGet(pod.getStatus(), V1PodStatus::new);
-        var etcd = Objects.requireNonNullElse(status.getContainerStatuses(), List.<V1ContainerStatus>of()).stream()
-                .filter(container -> MemberPod.CONTAINER.equals(container.getName()))
-                .findFirst();
-        var ready = condition(status, "Ready");
+        var etcd = Pods.containerStatus(pod, MemberPod.CONTAINER);
+        var ready = Pods.condition(pod, "Ready");
         // the node controller changes Ready only; the kubelet would have changed both
         boolean nodeAway = (ready.filter(any -> "False".equals(any.getStatus()))
                                 .filter(any -> !"ReadinessGatesNotReady".equals(any.getReason()))
                                 .isPresent()
-                        && condition(status, "ContainersReady")
+                        && Pods.condition(pod, "ContainersReady")
                                 .filter(any -> "True".equals(any.getStatus()))
                                 .isPresent())
-                || condition(status, "DisruptionTarget")
+                || Pods.condition(pod, "DisruptionTarget")
                         .filter(any -> "DeletionByTaintManager".equals(any.getReason()))
                         .isPresent();
         return new PodHealth(
                 Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getNodeName).orElse(""),
                 time(ready),
-                time(condition(status, "PodScheduled").filter(any -> "Unschedulable".equals(any.getReason()))),
+                time(Pods.condition(pod, "PodScheduled").filter(any -> "Unschedulable".equals(any.getReason()))),
                 nodeAway,
                 etcd.filter(container -> isStarting(container, time(ready))).isPresent(),
                 etcd.filter(container -> state(container).getRunning() == null)
@@ -96,12 +92,6 @@ public record PodHealth(
     private static Optional<V1ContainerStateTerminated> lastExit(V1ContainerStatus container) {
         return Optional.ofNullable(state(container).getTerminated())
                 .or(() -> Optional.ofNullable(container.getLastState()).map(V1ContainerState::getTerminated));
-    }
-
-    private static Optional<V1PodCondition> condition(V1PodStatus status, String type) {
-        return Objects.requireNonNullElse(status.getConditions(), List.<V1PodCondition>of()).stream()
-                .filter(condition -> type.equals(condition.getType()))
-                .findFirst();
     }
 
     private static @Nullable Instant time(Optional<V1PodCondition> condition) {

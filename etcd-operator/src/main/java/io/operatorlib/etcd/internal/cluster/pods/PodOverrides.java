@@ -1,12 +1,10 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
-import io.kubernetes.client.openapi.models.V1Capabilities;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSecurityContext;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
-import io.kubernetes.client.openapi.models.V1SeccompProfile;
-import io.kubernetes.client.openapi.models.V1SecurityContext;
+import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.cluster.spec.PodSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,21 +28,7 @@ public final class PodOverrides {
 
     /** The security context of a pod, which the Pod Security level {@code restricted} admits. */
     public static V1PodSecurityContext podSecurity() {
-        return new V1PodSecurityContext()
-                .runAsNonRoot(true)
-                .runAsUser(USER)
-                .runAsGroup(USER)
-                .fsGroup(USER)
-                .fsGroupChangePolicy("OnRootMismatch")
-                .seccompProfile(new V1SeccompProfile().type("RuntimeDefault"));
-    }
-
-    /** The same for a container. */
-    public static V1SecurityContext containerSecurity() {
-        return new V1SecurityContext()
-                .allowPrivilegeEscalation(false)
-                .readOnlyRootFilesystem(true)
-                .capabilities(new V1Capabilities().addDropItem("ALL"));
+        return Pods.restrictedPod(USER);
     }
 
     /**

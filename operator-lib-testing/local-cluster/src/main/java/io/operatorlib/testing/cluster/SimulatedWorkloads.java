@@ -1,8 +1,10 @@
 package io.operatorlib.testing.cluster;
 
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.cluster.controllers.ClusterControllers;
+import java.util.function.Predicate;
 
 /**
  * Stand-ins for the controllers of Deployments, ReplicaSets, StatefulSets and Jobs in a simulated cluster, with the garbage
@@ -21,7 +23,17 @@ public final class SimulatedWorkloads {
 
     /** Starts the controllers in a cluster. Call it once in each run. */
     public static void addTo(SimCluster cluster) {
+        addTo(cluster, pod -> false);
+    }
+
+    /**
+     * The same, with pods that fail: they never become ready, and those of a Job end with exit code 1.
+     *
+     * @param fails a pure function, which for example looks for an image
+     */
+    public static void addTo(SimCluster cluster, Predicate<V1PodSpec> fails) {
         cluster.collectGarbage();
-        SimInternals.workloads(cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler()));
+        SimInternals.workloads(
+                cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails));
     }
 }

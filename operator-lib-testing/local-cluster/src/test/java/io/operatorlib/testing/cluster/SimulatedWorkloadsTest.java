@@ -60,6 +60,27 @@ class SimulatedWorkloadsTest {
     }
 
     @Test
+    void aFailingPodIsNeverReadyAndFailsItsJob() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            SimulatedWorkloads.addTo(
+                    cluster, pod -> "web:1".equals(pod.getContainers().get(0).getImage()));
+            cluster.create(APPS + "deployments", WORKLOAD);
+            cluster.create(JOBS, """
+                    {"metadata": {"name": "once"}, "spec": {"backoffLimit": 1, "template": {"spec": {
+                      "restartPolicy": "Never", "containers": [{"name": "app", "image": "web:1"}]}}}}""");
+            sim.eventually(
+                    SOON,
+                    "the Job fails",
+                    () -> SimCluster.holds(cluster.list(JOBS).get(0), "Failed"));
+            assertThat(cluster.list(PODS)).hasSize(4).noneMatch(pod -> SimCluster.holds(pod, "Ready"));
+
+            cluster.patch(APPS + "deployments/web", WORKLOAD.replace("web:1", "web:2"));
+            awaitReady(sim, cluster, APPS + "deployments/web");
+        }
+    }
+
+    @Test
     void aNewStatefulSetAdoptsTheOrphanedPodsOfItsPredecessor() {
         try (var sim = Sim.seeded(1)) {
             var cluster = cluster(sim);

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The controllers of a cluster at work, all under one name. */
@@ -89,12 +91,17 @@ public final class ClusterControllers {
 
     /** Starts only the controllers of workloads, and one that reports their pods as ready or succeeded without a kubelet. */
     public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler) {
+        return ofWorkloads(kubeApi, scheduler, pod -> false);
+    }
+
+    /** The same, but some pods are reported as failing. */
+    public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails) {
         return Operator.named("kube-controller-manager")
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .controller(new StatefulSets().controller().workers(1))
                 .controller(new Jobs().controller().workers(1))
-                .controller(PretendedPods.controller().workers(1))
+                .controller(PretendedPods.controller(fails).workers(1))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 

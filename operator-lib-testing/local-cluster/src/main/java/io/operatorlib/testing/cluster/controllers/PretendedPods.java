@@ -17,20 +17,21 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.function.Predicate;
 
-/** Reports pods that are on no node as ready, or as succeeded if they run to an end, as if a kubelet ran them. */
+/** Reports pods that are on no node as ready, succeeded or failing, as if a kubelet ran them. */
 final class PretendedPods {
     /** Long enough for an operator to see a rollout in progress. */
     private static final Duration START = Duration.ofSeconds(2);
 
     private PretendedPods() {}
 
-    static Controller<V1PodSpec, V1PodStatus> controller() {
+    static Controller<V1PodSpec, V1PodStatus> controller(Predicate<V1PodSpec> fails) {
         Kind<V1PodSpec, V1PodStatus> kind = Kind.builtIn(V1Pod.class);
-        return Controller.of(kind).reconcile(PretendedPods::reconcile);
+        return Controller.of(kind).reconcile(seen -> reconcile(seen, fails.test(seen.spec())));
     }
 
-    private static Plan<V1PodStatus> reconcile(Observed<V1PodSpec, V1PodStatus> seen) {
+    private static Plan<V1PodStatus> reconcile(Observed<V1PodSpec, V1PodStatus> seen, boolean fails) {
         if (seen.deleting() || seen.spec().getNodeName() != null) {
             return Plan.withoutStatus();
         }
@@ -45,23 +46,24 @@ final class PretendedPods {
                 ? new V1ContainerState().running(new V1ContainerStateRunning().startedAt(time))
                 : new V1ContainerState()
                         .terminated(new V1ContainerStateTerminated()
-                                .exitCode(0)
-                                .reason("Completed")
+                                .exitCode(fails ? 1 : 0)
+                                .reason(fails ? "Error" : "Completed")
                                 .startedAt(time)
                                 .finishedAt(time));
         int address = Math.floorMod(seen.meta().name().hashCode(), 1 << 16);
         var status = new V1PodStatus()
-                .phase(runs ? "Running" : "Succeeded")
+                .phase(runs ? "Running" : fails ? "Failed" : "Succeeded")
                 .podIP("10.244." + (address >> 8) + "." + (address & 0xff))
                 .containerStatuses(seen.spec().getContainers().stream()
                         .map(container -> new V1ContainerStatus()
                                 .name(container.getName())
                                 .image(container.getImage())
                                 .imageID("")
-                                .ready(runs)
+                                .ready(runs && !fails)
                                 .restartCount(0)
                                 .state(state))
                         .toList());
-        return Plan.of(status).condition(Condition.ready(runs, runs ? "Started" : "PodCompleted", ""));
+        String reason = fails ? "ContainersNotReady" : runs ? "Started" : "PodCompleted";
+        return Plan.of(status).condition(Condition.ready(runs && !fails, reason, ""));
     }
 }

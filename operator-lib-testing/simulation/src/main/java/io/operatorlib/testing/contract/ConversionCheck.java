@@ -4,8 +4,11 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Checks a law with many random objects, and reduces the first one that violates it to a minimal one.
@@ -28,6 +31,28 @@ record ConversionCheck(int objects, long seed) {
     /** The same for objects that lack some of their fields. Each is converted several times, so there are fewer. */
     void holdIfIncomplete(Kind<?, ?> hub, Kind<?, ?> kind, Law law) {
         new ConversionCheck(Math.max(Math.min(objects, 100), objects / 20), seed).hold(hub, kind, true, law);
+    }
+
+    /** Checks that another version expresses all fields. The failure lists those of all objects, so one run is enough. */
+    void holdExpressed(Kind<?, ?> hub, Kind<?, ?> kind, String other, ConversionLaws laws, Set<String> inexpressible) {
+        var fields = new TreeSet<String>();
+        hold(hub, kind, (object, drawn) -> {
+            laws.undeclared(object, kind.version(), other, inexpressible).forEach(fields::add);
+            return Optional.empty();
+        });
+        if (!fields.isEmpty()) {
+            var source = new RandomObjects(hub, kind, new SplittableRandom(seed));
+            String all = fields.stream()
+                    .map(source::fieldOf)
+                    .distinct()
+                    .map(field -> "\n  " + field + " of " + kind.version() + " in " + other)
+                    .collect(Collectors.joining("", "\nall such fields:", ""));
+            hold(
+                    hub,
+                    kind,
+                    (object, drawn) -> laws.isExpressed(object, kind.version(), other, inexpressible)
+                            .map(first -> first + all));
+        }
     }
 
     private void hold(Kind<?, ?> hub, Kind<?, ?> kind, boolean incomplete, Law law) {

@@ -87,16 +87,10 @@ public interface ConversionContract {
                         () -> trial.hold(hubKind, spokeKind, (object, seed) -> laws.survives(object, spoke, hub))),
                 DynamicTest.dynamicTest(
                         hub + " in " + spoke,
-                        () -> trial.hold(
-                                hubKind,
-                                hubKind,
-                                (object, seed) -> laws.isExpressed(object, hub, spoke, inexpressible()))),
+                        () -> trial.holdExpressed(hubKind, hubKind, spoke, laws, inexpressible())),
                 DynamicTest.dynamicTest(
                         spoke + " in " + hub,
-                        () -> trial.hold(
-                                hubKind,
-                                spokeKind,
-                                (object, seed) -> laws.isExpressed(object, spoke, hub, inexpressible()))),
+                        () -> trial.holdExpressed(hubKind, spokeKind, hub, laws, inexpressible())),
                 DynamicTest.dynamicTest(
                         "incomplete objects of " + hub + " in " + spoke,
                         () -> trial.holdIfIncomplete(

@@ -75,15 +75,20 @@ record ConversionLaws(To convert, String annotation) {
 
     /** The other version expresses every field that is not declared as inexpressible. */
     Optional<String> isExpressed(JsonObject object, String own, String other, Set<String> inexpressible) {
+        return undeclared(object, own, other, inexpressible)
+                .findFirst()
+                .map(field -> other + " cannot express a field of " + own
+                        + " (if that is intended, return it from inexpressible()): " + field + " of " + own + " in "
+                        + other);
+    }
+
+    /** The paths of an object that violate {@link #isExpressed}. */
+    Stream<String> undeclared(JsonObject object, String own, String other, Set<String> inexpressible) {
         JsonObject back = to(unkept(to(object, other)), own);
         return missing("", body(object), body(back))
                 .filter(path -> !path.contains(RandomObjects.UNKNOWN_FIELD))
                 .filter(path ->
-                        inexpressible.stream().noneMatch(known -> under(path, known, " of " + own + " in " + other)))
-                .findFirst()
-                .map(path -> other + " cannot express a field of " + own
-                        + " (if that is intended, return it from inexpressible()): " + path + " of " + own + " in "
-                        + other);
+                        inexpressible.stream().noneMatch(known -> under(path, known, " of " + own + " in " + other)));
     }
 
     private static boolean under(String path, String known, String suffix) {

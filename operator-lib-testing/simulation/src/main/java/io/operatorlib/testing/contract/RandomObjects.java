@@ -11,6 +11,7 @@ import io.operatorlib.internal.schema.SchemaObjections;
 import io.operatorlib.internal.schema.TypeLimits;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -103,6 +104,21 @@ final class RandomObjects {
                                     : Json.object(of, "additionalProperties"),
                             List.of()));
         }
+    }
+
+    /** The part of a path that the schema names: without the keys of maps, which are random. */
+    String fieldOf(String path) {
+        var named = new ArrayList<String>();
+        JsonObject at = schema;
+        for (String step : path.split("\\.")) {
+            at = Json.object(at, "properties", step.replace("[]", ""));
+            if (at.isEmpty()) {
+                break;
+            }
+            at = step.endsWith("[]") ? Json.object(at, "items") : at;
+            named.add(step);
+        }
+        return String.join(".", named);
     }
 
     /** An object that has only metadata. */

@@ -134,6 +134,19 @@ class ConversionContractTest {
         });
     }
 
+    record Stall(@Default("1") int width, @Default("1") int depth, Map<String, String> prices) {}
+
+    @Test
+    void oneFailureListsAllInexpressibleFields() {
+        assertThat(complaints(Stall.class, stall -> new Stall(1, 1, Map.of())).get(0))
+                .contains("""
+                all such fields:
+                  spec.depth of v2 in v1
+                  spec.prices of v2 in v1
+                  spec.width of v2 in v1
+                the smallest""");
+    }
+
     @Test
     void defaultsSealedInterfacesAndUuidsSurviveAConversionThatChangesNothing() {
         assertThat(complaints(Shop.class, shop -> shop)).isEmpty();

@@ -430,9 +430,14 @@
       </build>
     </profile>
 
-    <!-- Adds sources and Javadoc to the profile of this name in the BOM. -->
+    <!-- Adds sources and Javadoc to the profile of this name in the BOM. With -Dsources it is active alone. -->
     <profile>
       <id>release</id>
+      <activation>
+        <property>
+          <name>sources</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <!-- no published POM refers to this one -->

@@ -8,7 +8,7 @@ application {
 
 // region dependencies
 repositories {
-    mavenLocal()
+    mavenLocal { content { includeGroup("io.operatorlib") } }
     mavenCentral()
 }
 

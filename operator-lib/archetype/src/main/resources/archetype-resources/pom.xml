@@ -8,6 +8,10 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <operatorlib.version>@project.version@</operatorlib.version>
+    <image>registry.example.com/${artifactId}:${version}</image>
+    <!-- further options for the manifest or the chart -->
+    <options/>
   </properties>
 
   <dependencyManagement>
@@ -15,7 +19,7 @@
       <dependency>
         <groupId>io.operatorlib</groupId>
         <artifactId>operator-lib-bom</artifactId>
-        <version>@project.version@</version>
+        <version>${operatorlib.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -83,7 +87,7 @@
               <arguments>
                 <argument>--folder</argument>
                 <argument>${project.build.directory}/cluster</argument>
-                <!-- the image of deploy.yaml is this project, as it was compiled last -->
+                <!-- the image of the manifest is this project, as it was compiled last -->
                 <argument>--java-image</argument>
                 <argument>*${artifactId}:*=${package}.${kind}Operator</argument>
               </arguments>
@@ -97,6 +101,28 @@
             </goals>
             <configuration>
               <mainClass>${package}.${kind}Operator</mainClass>
+            </configuration>
+          </execution>
+          <!-- mvn -q compile exec:java@manifest: writes target/install.yaml -->
+          <execution>
+            <id>manifest</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>${package}.${kind}Operator</mainClass>
+              <commandlineArgs>manifest --output "${project.build.directory}/install.yaml" --image ${image} ${options}</commandlineArgs>
+            </configuration>
+          </execution>
+          <!-- mvn -q compile exec:java@chart: writes a Helm chart into target/chart -->
+          <execution>
+            <id>chart</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>${package}.${kind}Operator</mainClass>
+              <commandlineArgs>chart "${project.build.directory}/chart" --image ${image} ${options}</commandlineArgs>
             </configuration>
           </execution>
           <!-- mvn -q compile exec:java@crds: prints its CustomResourceDefinitions -->
@@ -137,7 +163,7 @@
             <image>eclipse-temurin:17-jre</image>
           </from>
           <to>
-            <image>registry.example.com/${artifactId}:${version}</image>
+            <image>${image}</image>
           </to>
           <container>
             <mainClass>${package}.${kind}Operator</mainClass>

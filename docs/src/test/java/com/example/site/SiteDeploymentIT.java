@@ -3,9 +3,10 @@ package com.example.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.Installation;
+import io.operatorlib.Operator;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -18,7 +19,6 @@ import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -28,8 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.spi.ToolProvider;
@@ -42,15 +40,23 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The manifest of the page on deployment, with two replicas of the operator that run from it under its roles. */
+/** The generated manifest for one namespace, with two replicas of the operator that run from it under its roles. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 class SiteDeploymentIT {
-    private static final Path MANIFEST = Path.of("src/main/deploy/site-operator.yaml");
     private static final Caller OPERATOR = Caller.serviceAccount("site-operator", "site-operator");
     private static final String DEPLOYMENT = "/apis/apps/v1/namespaces/site-operator/deployments/site-operator";
     private static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/site-operator/leases/site-operator";
     private static final String SITE = "/apis/example.com/v1/namespaces/default/sites/hello";
+
+    // region installation
+    static Operator installable(Operator operator) {
+        return operator.installation(Installation.defaults()
+                .image("registry.example.com/site-operator:1")
+                .env("DNS_URL", "http://dns.example.com")
+                .withhold("services", "delete"));
+    }
+    // endregion
 
     @Test
     void twoReplicasServeASiteAndOneTakesOverWhenTheLeaderIsGone(@TempDir Path folder) throws Exception {
@@ -59,9 +65,8 @@ class SiteDeploymentIT {
                 var cluster = LocalCluster.start(
                         LocalClusterOptions.in(folder.resolve("cluster")).images(images))) {
             var roles = cluster.server().roleUse(OPERATOR);
-            String manifest = Files.readString(MANIFEST);
-            assertThat(manifest).contains("http://dns.example.com");
-            create(cluster, manifest.replace("http://dns.example.com", dns.url().toString()));
+            var operator = SiteOperator.operator(new HttpDns(dns.url())).leaderElection(LeaderElection.lease("site-operator"));
+            create(cluster, installable(operator).installManifest("--watch=default", "--env=DNS_URL=" + dns.url()));
             await("two replicas are ready", () -> number(cluster, DEPLOYMENT, "readyReplicas") == 2);
 
             create(cluster, """
@@ -126,32 +131,6 @@ class SiteDeploymentIT {
                 Map.of("PATH", java.resolve("bin") + ":/usr/bin:/bin"),
                 entrypoint,
                 List.of());
-    }
-
-    /** As printed: what is always needed, and no more than the printed bound for what plans write. */
-    @Test
-    void theManifestGrantsWhatTheOperatorPrints() throws IOException {
-        var printed = objects(SiteOperator.operator(new HttpDns(URI.create("http://localhost")))
-                .leaderElection(LeaderElection.lease("site-operator").namespace("site-operator"))
-                .rbacManifests());
-        var shipped = objects(Files.readString(MANIFEST)).stream()
-                .filter(object -> object.get("kind").getAsString().endsWith("Role"))
-                .toList();
-        assertThat(shipped).hasSameSizeAs(printed);
-        assertThat(shipped.subList(0, 2)).isEqualTo(printed.subList(0, 2));
-        assertThat(grants(printed.get(2))).containsAll(grants(shipped.get(2)));
-    }
-
-    private static Set<String> grants(JsonObject role) {
-        var grants = new TreeSet<String>();
-        for (JsonElement rule : role.getAsJsonArray("rules")) {
-            for (JsonElement resource : rule.getAsJsonObject().getAsJsonArray("resources")) {
-                rule.getAsJsonObject()
-                        .getAsJsonArray("verbs")
-                        .forEach(verb -> grants.add(verb.getAsString() + " " + resource.getAsString()));
-            }
-        }
-        return grants;
     }
 
     /** The pod that holds the Lease; empty where none does. */

@@ -84,7 +84,8 @@ public final class EtcdOperator {
     }
 
     /**
-     * Runs the operator until the process is terminated. Arguments are those of {@link Operator#run}, and {@code import}, which
+     * Runs the operator until the process is terminated. Arguments are those of {@link Operator#run} except
+     * {@code manifest} and {@code chart}, and {@code import}, which
      * converts manifests for the CoreOS operator from the given files and folders or the standard input. {@code import --dry-run} reports
      * what a migration of the running clusters among them would take. {@code snapshot} is what the Jobs of backups and restores run; its
      * arguments are those of {@link SnapshotCommand}. {@code restore} is what the init containers of restored members run; see {@link
@@ -98,6 +99,11 @@ public final class EtcdOperator {
                 System.exit(exitCode);
             }
             return;
+        }
+        if (args.length > 0 && List.of("manifest", "chart").contains(args[0])) {
+            // what this operator reads depends on its pod and its namespaces, and its chart has the monitoring
+            throw new IllegalArgumentException(
+                    "etcd-operator comes with its manifest and chart: use deploy/install.yaml or deploy/chart");
         }
         TRANSPORT.setLevel(Level.WARNING); // it writes past the log of this program
         if (args.length > 0 && args[0].equals("snapshot")) {

@@ -2,8 +2,12 @@ package io.operatorlib.etcd;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.Installation;
+import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.etcd.internal.operator.CustomResources;
+import io.operatorlib.yaml.KubeYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +48,30 @@ final class InstallManifestTest {
         for (String definition : definitions()) {
             assertThat(chartsFile(definition)).hasContent(definition);
         }
+    }
+
+    /** The roles keep the names that installations have, so another test compares their rules. */
+    @Test
+    void apartFromItsRolesTheManifestHasTheGeneratedObjects() throws IOException {
+        var pod = PartialPodTemplate.of(KubeYaml.read("""
+                spec:
+                  tolerations:
+                  - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+                  - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+                  containers: [{name: etcd-operator, resources: {requests: {cpu: 250m}}}]
+                """).get(0));
+        var shipped = KubeYaml.read(Files.readString(INSTALL).replaceAll("operatorlib.io/etcd-operator:[-\\w.]+", "any"));
+        try (var etcd = new JetcdEtcd()) {
+            String generated = EtcdOperator.elected(etcd)
+                    .installation(Installation.defaults().podTemplate(pod))
+                    .installManifest("--image=any", "--skip-crds");
+
+            assertThat(KubeYaml.read(generated))
+                    .filteredOn(object -> !String.valueOf(object.get("kind")).matches(".*Role.*|PodDisruptionBudget"))
+                    .hasSize(4)
+                    .isSubsetOf(shipped);
+        }
+        assertThatThrownBy(() -> EtcdOperator.main(new String[] {"manifest"})).hasMessageContaining("deploy/install.yaml");
     }
 
     private static List<String> definitions() {

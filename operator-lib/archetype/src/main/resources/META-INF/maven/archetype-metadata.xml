@@ -29,7 +29,6 @@
       <directory></directory>
       <includes>
         <include>Dockerfile</include>
-        <include>deploy.yaml</include>
         <include>example.yaml</include>
         <include>README.md</include>
       </includes>

@@ -15,7 +15,7 @@ import java.util.Map;
 /** Renders the objects that all instances of a cluster share. */
 final class ClusterResources {
     /** The ClusterRole of instance managers. The operator's install manifest contains it. */
-    private static final String INSTANCE_ROLE = "postgres-instance";
+    static final String INSTANCE_ROLE = "postgres-instance";
 
     private ClusterResources() {}
 

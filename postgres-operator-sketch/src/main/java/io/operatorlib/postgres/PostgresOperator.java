@@ -1,6 +1,7 @@
 package io.operatorlib.postgres;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
@@ -9,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Measure;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -42,6 +44,9 @@ public final class PostgresOperator {
     /** The operator as the manifest installs it: with leader election and the conversion webhook. */
     public static Operator installed(Asking instances) {
         return create(instances)
+                .installation(PostgresInstallation.create())
+                // the Lease of each cluster is created beforehand, so that it is deleted with its cluster
+                .options(ControllerOptions.of(PostgresCluster.WHOLE).plansMay(V1Lease.class, "get", "create", "patch"))
                 .leaderElection(LeaderElection.lease(NAME))
                 .conversionWebhook(ConversionServer.behindService(NAME).converting(PostgresCluster.WHOLE_CONVERSION));
     }

@@ -4,6 +4,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Installation;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -73,6 +74,7 @@ public class OperatorAutoConfiguration {
             ObjectProvider<ControllerOptions> options,
             ObjectProvider<AdmissionWebhook<?>> admission,
             ObjectProvider<ConversionServer> conversion,
+            ObjectProvider<Installation> installation,
             ObjectProvider<LeaderElection> election) {
         String name =
                 properties.name() == null ? environment.getProperty("spring.application.name", "") : properties.name();
@@ -96,7 +98,7 @@ public class OperatorAutoConfiguration {
         for (var label : properties.namespaceLabels().entrySet()) {
             operator = operator.namespacesWithLabel(label.getKey(), label.getValue());
         }
-        operator = sharded(operator, properties);
+        operator = sharded(operator, properties).installation(installation.getIfAvailable(Installation::defaults));
         ConversionServer webhook = conversion.getIfUnique();
         operator = webhook == null ? operator : operator.webhookServer(webhook);
         LeaderElection own = election.getIfUnique();
@@ -134,6 +136,8 @@ public class OperatorAutoConfiguration {
     @ConditionalOnMissingBean
     OperatorLifecycle operatorLifecycle(
             Operator operator, OperatorEnvironment environment, OperatorProperties properties) {
-        return new OperatorLifecycle(operator, environment, properties.shutdownTimeout());
+        Integer port = properties.httpPort();
+        Operator served = port == null ? operator.withoutHttpServer() : operator.httpPort(port);
+        return new OperatorLifecycle(served, environment, properties.shutdownTimeout());
     }
 }

@@ -59,7 +59,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        running = operator.withoutHttpServer().serve(environment);
+        running = operator.serve(environment);
         LOG.info("started operator={}", operator.name());
     }
 

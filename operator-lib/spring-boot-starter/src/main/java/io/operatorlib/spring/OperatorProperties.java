@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shardFields the field selector for the resources of this shard
  * @param crdPolicy what to do about the CRDs at startup
  * @param leaderElection whether replicas elect a leader, with a Lease of the operator's name
+ * @param httpPort the port of the operator's own server for probes and metrics; by default it has none
  * @param kubeconfig the kubeconfig to use; by default that of kubectl, or the pod's service account
  * @param shutdownTimeout how long running reconciles may take to end when the application stops
  */
@@ -35,5 +36,6 @@ record OperatorProperties(
         @DefaultValue("") String shardFields,
         @DefaultValue("apply") CrdPolicy crdPolicy,
         @DefaultValue("false") boolean leaderElection,
+        @Nullable Integer httpPort,
         @Nullable Path kubeconfig,
         @DefaultValue("20s") Duration shutdownTimeout) {}

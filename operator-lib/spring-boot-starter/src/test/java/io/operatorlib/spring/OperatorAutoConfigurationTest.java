@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 class OperatorAutoConfigurationTest {
     record PageSpec(String text) {}
@@ -112,6 +113,20 @@ class OperatorAutoConfigurationTest {
                                     .getStatus())
                             .isEqualTo(Status.UP);
                 });
+    }
+
+    @Test
+    void theVariableOfTheManifestStartsTheServerForItsProbes() {
+        var pod = new SystemEnvironmentPropertySource("systemEnvironment", Map.of("OPERATORLIB_HTTPPORT", "0"));
+        var plain = runner.withUserConfiguration(Application.class).withPropertyValues("operatorlib.name=pages");
+
+        plain.run(context -> assertThat(servesHttp(context.getBean(OperatorLifecycle.class))).isFalse());
+        plain.withInitializer(context -> context.getEnvironment().getPropertySources().addFirst(pod))
+                .run(context -> assertThat(servesHttp(context.getBean(OperatorLifecycle.class))).isTrue());
+    }
+
+    private static boolean servesHttp(OperatorLifecycle lifecycle) {
+        return lifecycle.operator().orElseThrow().httpAddress().isPresent();
     }
 
     private static void await(java.util.function.BooleanSupplier condition) throws InterruptedException {

@@ -5,8 +5,8 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.spring.OperatorApplication;
 import java.util.Map;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
@@ -36,7 +36,7 @@ public class PagesApplication {
     }
 
     public static void main(String[] args) {
-        SpringApplication.run(PagesApplication.class, args);
+        OperatorApplication.run(PagesApplication.class, args);
     }
 }
 // endregion

@@ -1,0 +1,25 @@
+package io.operatorlib.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class PostgresInstallationTest {
+    private static final Path SHIPPED = Path.of("deploy/install.yaml");
+
+    @Test
+    void theShippedManifestIsTheGeneratedOne() throws IOException {
+        String generated = PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
+                .installManifest("--replicas=1", "--skip-crds");
+        if (Boolean.getBoolean("manifest.write")) {
+            Files.writeString(SHIPPED, generated);
+        }
+        assertThat(SHIPPED)
+                .as("update it: mvn test -Dtest=PostgresInstallationTest -Dmanifest.write=true")
+                .hasContent(generated);
+    }
+}

@@ -1,0 +1,89 @@
+package com.example.portal;
+
+import static com.example.portal.PortalOperator.managed;
+
+import com.example.portal.PortalApi.PortalSpec;
+import com.example.portal.PortalApi.PortalStatus;
+import io.kubernetes.client.openapi.models.V1Ingress;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Resource;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Rollout;
+import io.operatorlib.Selection;
+import java.util.Set;
+
+/** Runs a StatefulSet, with all that belongs to it, for each Portal. */
+final class PortalReconciler {
+    private static final Plan<PortalStatus> EMPTY = Plan.withoutStatus();
+
+    static Controller<PortalSpec, PortalStatus> controller() {
+        return Controller.of(PortalApi.PORTAL)
+                .owns(managed(V1StatefulSet.class))
+                .owns(managed(V1Service.class))
+                .owns(managed(V1Secret.class))
+                .owns(managed(V1Ingress.class))
+                .owns(PortalChildren.ROUTE)
+                .owns(PortalChildren.MONITOR)
+                .references(Selection.of(V1Secret.class).withField("type", "kubernetes.io/tls"), PortalReconciler::tls)
+                .reconcile(PortalReconciler::reconcile);
+    }
+
+    private static Set<ResourceKey> tls(Resource<PortalSpec, PortalStatus> portal) {
+        String secret = portal.spec().tlsSecret();
+        return secret == null ? Set.of() : Set.of(new ResourceKey(portal.meta().namespace(), secret));
+    }
+
+    // region portal-reconcile
+    static Plan<PortalStatus> reconcile(Observed<PortalSpec, PortalStatus> seen) {
+        if (seen.deleting() || "true".equals(seen.meta().annotations().get(PortalApi.GROUP + "/pause"))) {
+            return EMPTY;
+        }
+        var children = new PortalChildren(seen, seen.meta().name(), seen.spec());
+        var live = seen.owned(V1StatefulSet.class, children.name()).map(V1StatefulSet::getStatus);
+        int instances = live.map(V1StatefulSetStatus::getReplicas).orElse(0);
+        int ready = live.map(V1StatefulSetStatus::getReadyReplicas).orElse(0);
+        return Plan.of(new PortalStatus(instances, ready, PortalChildren.INSTANCE + "=" + children.name()))
+                .apply(children.service())
+                .apply(children.discovery())
+                .independently(EMPTY.generate(children.adminSecret()).and(server(seen, children)))
+                .independently(seen.spec().ingress().enabled() ? EMPTY.apply(children.ingress()) : EMPTY)
+                .independently(monitoring(seen, children))
+                .prune();
+    }
+
+    private static Plan<PortalStatus> server(Observed<PortalSpec, ?> seen, PortalChildren children) {
+        var problems = seen.spec().podTemplate().problems();
+        if (!problems.isEmpty()) {
+            return blocked(children, "PodTemplateInvalid", String.join("; ", problems));
+        }
+        String tls = seen.spec().tlsSecret();
+        if (tls != null && seen.watched(V1Secret.class).isEmpty()) {
+            return blocked(children, "TlsSecretMissing", "there is no TLS Secret " + tls);
+        }
+        var rollout = Rollout.of(seen, children.statefulSet());
+        return EMPTY.apply(rollout).condition(rollout.readyCondition());
+    }
+
+    private static Plan<PortalStatus> blocked(PortalChildren children, String reason, String message) {
+        return EMPTY.keep(new V1StatefulSet().metadata(children.meta("")))
+                .condition(Condition.ready(false, reason, message))
+                .warningEvent(reason, message);
+    }
+    // endregion
+
+    private static Plan<PortalStatus> monitoring(Observed<PortalSpec, ?> seen, PortalChildren children) {
+        boolean enabled = seen.spec().monitoring().enabled();
+        return enabled && seen.served(PortalChildren.MONITOR)
+                ? EMPTY.apply(children.monitor()).condition(Condition.of("Monitored", true, "Scraped", ""))
+                : EMPTY.condition(Condition.of("Monitored", false, enabled ? "CrdMissing" : "Disabled", ""));
+    }
+
+    private PortalReconciler() {}
+}

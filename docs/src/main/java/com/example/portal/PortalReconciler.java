@@ -53,8 +53,8 @@ final class PortalReconciler {
                 .apply(children.service())
                 .apply(children.discovery())
                 .independently(EMPTY.generate(children.adminSecret()).and(server(seen, children)))
-                .independently(seen.spec().ingress().enabled() ? EMPTY.apply(children.ingress()) : EMPTY)
                 .independently(monitoring(seen, children))
+                .and(seen.spec().ingress().enabled() ? EMPTY.apply(children.ingress()) : EMPTY)
                 .prune();
     }
 

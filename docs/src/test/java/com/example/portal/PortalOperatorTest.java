@@ -9,6 +9,7 @@ import static com.example.portal.World.SECRETS;
 import static com.example.portal.World.SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.UntypedKind;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,21 +112,36 @@ class PortalOperatorTest {
         assertThat(world.at(SET, "spec", "replicas")).isEqualTo("1");
     }
 
+    private void installCrd(UntypedKind kind, String requiredField) {
+        String group = kind.apiVersion().replace("/v1", "");
+        String crd = """
+                {"metadata": {"name": "%1$s.%2$s"},
+                 "spec": {"group": "%2$s", "scope": "Namespaced", "names": {"plural": "%1$s", "kind": "%3$s"},
+                  "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema":
+                   {"type": "object", "required": ["%4$s"], "x-kubernetes-preserve-unknown-fields": true}}}]}}
+                """.formatted(kind.plural(), group, kind.kind(), requiredField);
+        cluster.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd);
+    }
+
+    @Test
+    void aRefusedRouteKeepsTheIngressAndDoesNotHoldUpThePods() {
+        installCrd(PortalChildren.ROUTE, "approval");
+        settle();
+        edit(ID, "{'spec': {'instances': 2}}");
+
+        assertThat(conditions(ID)).contains("approval");
+        assertThat(cluster.get(INGRESS)).isPresent();
+        assertThat(cluster.list(PODS)).hasSize(2);
+    }
+
     @Test
     void optionalKindsAreUsedOnceTheyAreInstalled() {
         String monitor = "/apis/monitoring.coreos.com/v1/namespaces/default/servicemonitors/id";
         edit(ID, "{'spec': {'monitoring': {'enabled': true}}}");
         assertThat(conditions(ID)).contains("CrdMissing");
 
-        for (var kind : List.of(PortalChildren.ROUTE, PortalChildren.MONITOR)) {
-            cluster.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
-                    {"metadata": {"name": "%1$s.%2$s"},
-                     "spec": {"group": "%2$s", "scope": "Namespaced", "names": {"plural": "%1$s", "kind": "%3$s"},
-                      "versions": [{"name": "v1", "served": true, "storage": true, "schema":
-                       {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
-                    """.formatted(
-                            kind.plural(), kind.apiVersion().replace("/v1", ""), kind.kind()));
-        }
+        installCrd(PortalChildren.ROUTE, "spec");
+        installCrd(PortalChildren.MONITOR, "spec");
         settle();
         assertThat(world.at(monitor, "spec")).contains("30s");
         assertThat(cluster.get("/apis/route.openshift.io/v1/namespaces/default/routes/id"))

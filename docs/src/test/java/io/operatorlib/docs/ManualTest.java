@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
 
 /**
- * Holds manifests and build files on the pages of the manual against the files that are tested: the manifest runs on the
+ * Holds manifests and build files on the pages of the manual against the files that are tested: the image runs on the
  * local cluster, and the build files are those of the samples and of the archetype.
  */
 class ManualTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(?:xml|yaml|kotlin|dockerfile)\\n(.*?)^```$");
     private static final Pattern VERSION = Pattern.compile("<version>([^<]+)</version>\\s*<packaging>pom");
-    private static final Pattern JIB = Pattern.compile("<jib.version>([^<]+)<");
 
     private static final List<String> PAGES = List.of(
             "crds-and-versions/schema-annotations.md",
@@ -84,7 +83,6 @@ class ManualTest {
     /** A template as it is for the project of the manual's example. */
     private static String generated(String template) throws IOException {
         return template.replace("@project.version@", first(VERSION, "operator-lib/bom/pom.xml"))
-                .replace("@jib.version@", first(JIB, "pom.xml"))
                 .replace("${package}.${kind}Operator", "com.example.site.SiteOperator")
                 .replace("${artifactId}", "site-operator")
                 .replace("${version}", "1");

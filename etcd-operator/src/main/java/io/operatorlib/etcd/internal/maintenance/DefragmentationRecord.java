@@ -45,6 +45,9 @@ record DefragmentationRecord(
     /** About four hours. */
     private static final int MAX_DOUBLINGS = 9;
 
+    /** The clocks of two replicas of the operator may differ by this much without being wrong. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
     private static final Gson GSON = new Gson();
 
     /**
@@ -66,7 +69,17 @@ record DefragmentationRecord(
     record Finished(long at, String request) {}
 
     /** @param generation of the spec: an edit may have removed the cause, and ends the pause */
-    record Failure(String message, int times, long retryAt, long generation) {}
+    record Failure(String message, int times, long retryAt, long generation) {
+        /** An end that is further away than the whole pause was stored by a wrong clock, and does not count. */
+        boolean pausesAt(Instant now) {
+            long left = retryAt - now.getEpochSecond();
+            return left > 0 && left <= pauseAfter(times).plus(CLOCK_SKEW).toSeconds();
+        }
+    }
+
+    private static Duration pauseAfter(int failures) {
+        return FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
+    }
 
     static DefragmentationRecord of(Observed<?, ?> seen) {
         return annotation(seen, ANNOTATION)
@@ -119,7 +132,7 @@ record DefragmentationRecord(
 
     DefragmentationRecord failed(String message, Instant now, long generation) {
         int times = failure == null ? 1 : failure.times() + 1;
-        var retry = now.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS)));
+        var retry = now.plus(pauseAfter(times));
         var last = new Failure(message, times, retry.getEpochSecond(), generation);
         return new DefragmentationRecord(false, null, finished, last, tried, compacted);
     }
@@ -145,8 +158,9 @@ record DefragmentationRecord(
         return last == null ? "" : last.request();
     }
 
-    Instant finishedAt(String member) {
+    /** The end of the last defragmentation; 1970 if there was none, or if a wrong clock has put it into the future. */
+    Instant finishedAt(String member, Instant now) {
         var last = finished.get(member);
-        return Instant.ofEpochSecond(last == null ? 0 : last.at());
+        return Instant.ofEpochSecond(last == null || last.at() > now.plus(CLOCK_SKEW).getEpochSecond() ? 0 : last.at());
     }
 }

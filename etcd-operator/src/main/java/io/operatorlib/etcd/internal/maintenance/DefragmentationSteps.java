@@ -114,7 +114,7 @@ final class DefragmentationSteps {
     Optional<DefragmentationRecord.Failure> pause() {
         return Optional.ofNullable(record.failure())
                 .filter(failure -> failure.generation() == seen.meta().generation()
-                        && seen.now().getEpochSecond() < failure.retryAt());
+                        && failure.pausesAt(seen.now()));
     }
 
     /** Why none of these members can be defragmented; empty if one can, as soon as the cluster is at rest. */
@@ -150,7 +150,7 @@ final class DefragmentationSteps {
         }
         var successor = cluster.voters().stream()
                 .filter(voter -> space.member().leader() && !voter.leader())
-                .max(Comparator.comparing(voter -> record.finishedAt(voter.name())));
+                .max(Comparator.comparing(voter -> record.finishedAt(voter.name(), seen.now())));
         return defragmenting(
                 next,
                 successor

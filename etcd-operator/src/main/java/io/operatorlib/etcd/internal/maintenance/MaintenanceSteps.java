@@ -138,7 +138,7 @@ public final class MaintenanceSteps {
                     && !Space.isNearlyFull(space.size(), space.quota())) {
                 continue;
             }
-            var time = policy.due(space, cluster.voters().size() == 1, record.finishedAt(space.name()), now);
+            var time = policy.due(space, cluster.voters().size() == 1, record.finishedAt(space.name(), now), now);
             if (time.filter(now::isBefore).isPresent()) {
                 plan = NextSteps.lookingAgain(plan, now, time.get());
             } else if (time.isPresent()) {

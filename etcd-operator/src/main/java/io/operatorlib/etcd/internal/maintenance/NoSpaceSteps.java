@@ -153,7 +153,7 @@ final class NoSpaceSteps {
         var due = record.compacted() == 0
                 ? seen.now()
                 : cluster.names().stream()
-                        .map(record::finishedAt)
+                        .map(name -> record.finishedAt(name, seen.now()))
                         .max(Comparator.naturalOrder())
                         .orElseThrow()
                         .plus(BETWEEN_COMPACTIONS);

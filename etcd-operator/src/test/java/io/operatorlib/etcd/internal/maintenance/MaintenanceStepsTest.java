@@ -102,6 +102,18 @@ final class MaintenanceStepsTest {
         assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
     }
 
+    @Test
+    void aFailureThatAWrongClockHasPutIntoTheFutureCausesNoPause() {
+        var cluster = cluster(SMALL, 16, 1, NOSPACE);
+        var right = cluster.now;
+        cluster.now = right.plus(Duration.ofMinutes(30));
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+        assertThat(action(cluster)).as("the database has not shrunk").isEmpty();
+
+        cluster.now = right;
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+    }
+
     @ParameterizedTest
     @CsvSource({"3.6.4, 900, ''", "3.6.4, 1800, Defragment[db-a]", "3.6.5, 900, Defragment[db-a]"})
     void aReleaseThatADefragmentationCanCorruptIsDefragmentedOnlyNearItsQuota(

@@ -129,7 +129,7 @@ public record Plan<T>(
     /**
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. Volume claims,
      * volumes and namespaces stay: only {@link #prune(Class)} deletes them. Make this the last step, so that nothing is deleted
-     * before its replacement exists.
+     * before its replacement exists. A part that {@linkplain #when waits} or fails {@link #independently} does not stop it.
      */
     public Plan<T> prune() {
         return then(new Step.Prune(null));
@@ -270,7 +270,7 @@ public record Plan<T>(
 
     /**
      * Like {@link #and} if {@code ready} is true. Otherwise the other plan waits: it writes and reports nothing, its objects are
-     * not {@linkplain #prune() pruned}, and its finalizers are kept.
+     * not {@linkplain #prune() pruned}, and its finalizers are kept. To turn a child off, leave it out of the plan instead.
      *
      * <pre>{@code
      * return plan.apply(migration).when(migration.complete(), server(seen));

@@ -265,7 +265,8 @@ public record Plan<T>(
      */
     public Plan<T> independently(Plan<? extends T> other) {
         List<Step> group = other.steps.isEmpty() ? List.of() : List.of(new Step.Independent(other.steps));
-        return and(new Plan<T>(other.status, group, other.conditions, other.notes, other.finalizers, other.requeueAfter));
+        return and(
+                new Plan<T>(other.status, group, other.conditions, other.notes, other.finalizers, other.requeueAfter));
     }
 
     /**

@@ -185,7 +185,9 @@ public final class Rollout {
         Integer ttl = spec.getTtlSecondsAfterFinished();
         if (live.isEmpty()) {
             if (ttl != null) {
-                job.spec(Codec.SHARED.decode(V1JobSpec.class, Codec.SHARED.encode(spec)).ttlSecondsAfterFinished(null));
+                job.spec(Codec.SHARED
+                        .decode(V1JobSpec.class, Codec.SHARED.encode(spec))
+                        .ttlSecondsAfterFinished(null));
             }
             return hasSucceededBefore() ? plan : plan.forget(success).apply(job);
         }
@@ -223,8 +225,9 @@ public final class Rollout {
         if (workload instanceof V1Job job) {
             return new V1Job().metadata(meta).spec(job.getSpec());
         }
-        throw new IllegalArgumentException("a rollout is of a V1Deployment, V1StatefulSet, V1DaemonSet or V1Job, not of a "
-                + workload.getClass().getSimpleName() + ": apply that directly");
+        throw new IllegalArgumentException(
+                "a rollout is of a V1Deployment, V1StatefulSet, V1DaemonSet or V1Job, not of a "
+                        + workload.getClass().getSimpleName() + ": apply that directly");
     }
 
     @Override

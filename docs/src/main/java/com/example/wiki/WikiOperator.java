@@ -36,7 +36,8 @@ final class WikiOperator {
 
     record WikiStatus(boolean migrated) {}
 
-    static final Kind<WikiSpec, WikiStatus> WIKI = Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
+    static final Kind<WikiSpec, WikiStatus> WIKI =
+            Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
 
     private WikiOperator() {}
 
@@ -81,7 +82,8 @@ final class WikiOperator {
     // endregion
 
     private static V1StatefulSet database(Observed<WikiSpec, WikiStatus> seen) {
-        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), seen.spec().storage(), null);
+        var claim = Resources.persistentVolumeClaim(
+                new V1ObjectMeta().name("data"), seen.spec().storage(), null);
         return new V1StatefulSet()
                 .metadata(seen.childMeta("db"))
                 .spec(new V1StatefulSetSpec()
@@ -94,7 +96,8 @@ final class WikiOperator {
     private static V1Job migration(Observed<WikiSpec, WikiStatus> seen) {
         return new V1Job()
                 .metadata(seen.childMeta("migration"))
-                .spec(new V1JobSpec().template(pods(seen, "migration", seen.spec().image(), "Never")));
+                .spec(new V1JobSpec()
+                        .template(pods(seen, "migration", seen.spec().image(), "Never")));
     }
 
     private static V1Deployment web(Observed<WikiSpec, WikiStatus> seen) {
@@ -110,12 +113,14 @@ final class WikiOperator {
     }
 
     private static V1PodTemplateSpec pods(Observed<?, ?> seen, String role, String image, String restart) {
-        var login = new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-login"));
+        var login = new V1EnvFromSource()
+                .secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-login"));
         return new V1PodTemplateSpec()
                 .metadata(new V1ObjectMeta().labels(labels(seen, role)))
                 .spec(new V1PodSpec()
                         .restartPolicy(restart)
-                        .addContainersItem(new V1Container().name(role).image(image).addEnvFromItem(login)));
+                        .addContainersItem(
+                                new V1Container().name(role).image(image).addEnvFromItem(login)));
     }
 
     private static Map<String, String> labels(Observed<?, ?> seen, String role) {

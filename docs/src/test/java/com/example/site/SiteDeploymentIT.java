@@ -65,7 +65,8 @@ class SiteDeploymentIT {
                 var cluster = LocalCluster.start(
                         LocalClusterOptions.in(folder.resolve("cluster")).images(images))) {
             var roles = cluster.server().roleUse(OPERATOR);
-            var operator = SiteOperator.operator(new HttpDns(dns.url())).leaderElection(LeaderElection.lease("site-operator"));
+            var operator =
+                    SiteOperator.operator(new HttpDns(dns.url())).leaderElection(LeaderElection.lease("site-operator"));
             create(cluster, installable(operator).installManifest("--watch=default", "--env=DNS_URL=" + dns.url()));
             await("two replicas are ready", () -> number(cluster, DEPLOYMENT, "readyReplicas") == 2);
 

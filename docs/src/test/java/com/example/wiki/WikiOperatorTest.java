@@ -53,7 +53,10 @@ class WikiOperatorTest {
         cluster.create(Json.parse("""
                 {"apiVersion": "example.com/v1", "kind": "Wiki", "metadata": {"name": "docs", "namespace": "default"},
                  "spec": {"metrics": true}}"""));
-        sim.eventually(SOON, "the password exists", () -> cluster.get(CORE + "secrets/docs-login").isPresent());
+        sim.eventually(
+                SOON,
+                "the password exists",
+                () -> cluster.get(CORE + "secrets/docs-login").isPresent());
         return cluster;
     }
 
@@ -65,9 +68,15 @@ class WikiOperatorTest {
         assertThat(cluster.get(CORE + "services/docs-metrics")).isPresent();
 
         cluster.patch(APPS + "deployments/docs-web/scale", "{\"spec\": {\"replicas\": 2}}");
-        sim.always("the autoscaler decides", () -> assertThat(read(cluster, APPS + "deployments/docs-web", "spec", "replicas")).isEqualTo("2"));
+        sim.always(
+                "the autoscaler decides",
+                () -> assertThat(read(cluster, APPS + "deployments/docs-web", "spec", "replicas"))
+                        .isEqualTo("2"));
         cluster.patch(WIKI, "{\"spec\": {\"image\": \"wiki:2\", \"storage\": \"2Gi\", \"metrics\": false}}");
-        sim.eventually(SOON, "the new image is applied", () -> read(cluster, APPS + "deployments/docs-web", "spec").contains("wiki:2"));
+        sim.eventually(
+                SOON,
+                "the new image is applied",
+                () -> read(cluster, APPS + "deployments/docs-web", "spec").contains("wiki:2"));
         assertThat(read(cluster, JOB)).contains("wiki:2", "\"Complete\"");
         awaitReady(sim, cluster);
         cluster.delete(JOB);
@@ -75,19 +84,27 @@ class WikiOperatorTest {
         sim.quiet(Duration.ofMinutes(1));
 
         assertThat(cluster.get(JOB)).isEmpty();
-        assertThat(cluster.mutationsByOperator()).filteredOn(write -> write.made() && write.resource().equals("jobs")).hasSize(2);
+        assertThat(cluster.mutationsByOperator())
+                .filteredOn(write -> write.made() && write.resource().equals("jobs"))
+                .hasSize(2);
         assertThat(cluster.get(CORE + "services/docs-metrics")).isEmpty();
         assertThat(read(cluster, APPS + "statefulsets/docs-db", "spec")).contains("2Gi");
         assertThat(read(cluster, CORE + "pods/docs-db-0", "metadata", "uid")).isEqualTo(pod);
-        assertThat(read(cluster, CORE + "secrets/docs-login", "data", "password")).isEqualTo(password);
-        assertThat(read(cluster, WIKI, "metadata", "annotations", "remembered.operatorlib.io/first-image")).contains("wiki:1");
+        assertThat(read(cluster, CORE + "secrets/docs-login", "data", "password"))
+                .isEqualTo(password);
+        assertThat(read(cluster, WIKI, "metadata", "annotations", "remembered.operatorlib.io/first-image"))
+                .contains("wiki:1");
     }
 
     private static void awaitReady(Sim sim, SimCluster cluster) {
-        sim.eventually(SOON, "the wiki is ready", () -> SimCluster.holds(cluster.get(WIKI).orElseThrow(), "Ready"));
+        sim.eventually(
+                SOON,
+                "the wiki is ready",
+                () -> SimCluster.holds(cluster.get(WIKI).orElseThrow(), "Ready"));
     }
 
     private static String read(SimCluster cluster, String path, String... field) {
-        return Objects.requireNonNull(Json.at(cluster.get(path).orElseThrow(), field)).toString();
+        return Objects.requireNonNull(Json.at(cluster.get(path).orElseThrow(), field))
+                .toString();
     }
 }

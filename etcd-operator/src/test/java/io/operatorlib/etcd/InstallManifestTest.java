@@ -60,7 +60,8 @@ final class InstallManifestTest {
                   - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
                   containers: [{name: etcd-operator, resources: {requests: {cpu: 250m}}}]
                 """).get(0));
-        var shipped = KubeYaml.read(Files.readString(INSTALL).replaceAll("operatorlib.io/etcd-operator:[-\\w.]+", "any"));
+        var shipped =
+                KubeYaml.read(Files.readString(INSTALL).replaceAll("operatorlib.io/etcd-operator:[-\\w.]+", "any"));
         try (var etcd = new JetcdEtcd()) {
             String generated = EtcdOperator.elected(etcd)
                     .installation(Installation.defaults().podTemplate(pod))
@@ -71,7 +72,8 @@ final class InstallManifestTest {
                     .hasSize(4)
                     .isSubsetOf(shipped);
         }
-        assertThatThrownBy(() -> EtcdOperator.main(new String[] {"manifest"})).hasMessageContaining("deploy/install.yaml");
+        assertThatThrownBy(() -> EtcdOperator.main(new String[] {"manifest"}))
+                .hasMessageContaining("deploy/install.yaml");
     }
 
     private static List<String> definitions() {

@@ -38,6 +38,9 @@ final class PostgresInstallation {
     }
 
     private static V1PolicyRule rule(String group, String resource, String... verbs) {
-        return new V1PolicyRule().addApiGroupsItem(group).addResourcesItem(resource).verbs(List.of(verbs));
+        return new V1PolicyRule()
+                .addApiGroupsItem(group)
+                .addResourcesItem(resource)
+                .verbs(List.of(verbs));
     }
 }

@@ -87,8 +87,10 @@ public final class OperatorApplication {
 
     /** The probes do not depend on a web server or Actuator. A web server needs a temporary folder. */
     private static Operator inPod(Operator operator, int port) {
-        var container = Map.of("name", operator.name(), "volumeMounts", List.of(Map.of("name", "tmp", "mountPath", "/tmp")));
-        var pod = Map.of("containers", List.of(container), "volumes", List.of(Map.of("name", "tmp", "emptyDir", Map.of())));
+        var container =
+                Map.of("name", operator.name(), "volumeMounts", List.of(Map.of("name", "tmp", "mountPath", "/tmp")));
+        var pod = Map.of(
+                "containers", List.of(container), "volumes", List.of(Map.of("name", "tmp", "emptyDir", Map.of())));
         return operator.httpPort(port)
                 .installation(operator.installation()
                         .env("OPERATORLIB_HTTPPORT", String.valueOf(port))

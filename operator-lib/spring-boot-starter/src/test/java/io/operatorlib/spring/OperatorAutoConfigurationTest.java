@@ -120,9 +120,12 @@ class OperatorAutoConfigurationTest {
         var pod = new SystemEnvironmentPropertySource("systemEnvironment", Map.of("OPERATORLIB_HTTPPORT", "0"));
         var plain = runner.withUserConfiguration(Application.class).withPropertyValues("operatorlib.name=pages");
 
-        plain.run(context -> assertThat(servesHttp(context.getBean(OperatorLifecycle.class))).isFalse());
-        plain.withInitializer(context -> context.getEnvironment().getPropertySources().addFirst(pod))
-                .run(context -> assertThat(servesHttp(context.getBean(OperatorLifecycle.class))).isTrue());
+        plain.run(context ->
+                assertThat(servesHttp(context.getBean(OperatorLifecycle.class))).isFalse());
+        plain.withInitializer(
+                        context -> context.getEnvironment().getPropertySources().addFirst(pod))
+                .run(context -> assertThat(servesHttp(context.getBean(OperatorLifecycle.class)))
+                        .isTrue());
     }
 
     private static boolean servesHttp(OperatorLifecycle lifecycle) {

@@ -58,7 +58,9 @@ public final class InstallManifest {
             add("", InstallObjects.object("v1", "Namespace", namespace));
         }
         if (!options.skipCrds()) {
-            operator.crds().forEach(crd -> documents.add(operator.declared(crd, namespace).yaml()));
+            operator.crds()
+                    .forEach(crd ->
+                            documents.add(operator.declared(crd, namespace).yaml()));
         }
         add(namespace, objects.account());
         addRoles();

@@ -140,7 +140,8 @@ public record InstallOptions(
     public static String checkedVariable(String name) {
         require(
                 VARIABLE.matcher(name).matches(),
-                "\"" + name + "\" cannot be the name of a variable: begin with a letter, and use letters, digits and '_'");
+                "\"" + name
+                        + "\" cannot be the name of a variable: begin with a letter, and use letters, digits and '_'");
         require(!RESERVED.contains(name), "the installation sets " + name + " itself: use --namespace and --watch");
         return name;
     }

@@ -72,13 +72,17 @@ public final class JacksonCheck {
      */
     public static void checkBean(Class<?> bean) {
         List<BeanProperty> properties = BeanProperty.all(bean);
-        BeanProperty.hierarchy(bean).forEach(type -> allow(JacksonAnnotations.on(type), Set.of(), type.getSimpleName()));
+        BeanProperty.hierarchy(bean)
+                .forEach(type -> allow(JacksonAnnotations.on(type), Set.of(), type.getSimpleName()));
         var names = new HashSet<String>();
         for (BeanProperty property : properties) {
             if (property.ignored()) {
                 continue;
             }
-            allow(JacksonAnnotations.on(property), NAMING, place(bean, property.field().getName()));
+            allow(
+                    JacksonAnnotations.on(property),
+                    NAMING,
+                    place(bean, property.field().getName()));
             if (!names.add(property.name())) {
                 throw new IllegalArgumentException("two fields of " + bean.getSimpleName() + " are read from \""
                         + property.name() + "\": remove one, or rename it with @JsonProperty");

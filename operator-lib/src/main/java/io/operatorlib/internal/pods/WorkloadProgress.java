@@ -70,7 +70,8 @@ public record WorkloadProgress(State state, String message) {
         }
         return condition(status, "Failed", "True")
                 .map(failed -> new WorkloadProgress(
-                        State.FAILED, "failed with " + Json.text(failed, "reason") + "; delete the Job to run it again"))
+                        State.FAILED,
+                        "failed with " + Json.text(failed, "reason") + "; delete the Job to run it again"))
                 .orElseGet(() -> underWay("running"));
     }
 

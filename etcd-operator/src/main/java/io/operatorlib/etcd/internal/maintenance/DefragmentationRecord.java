@@ -161,6 +161,7 @@ record DefragmentationRecord(
     /** The end of the last defragmentation; 1970 if there was none, or if a wrong clock has put it into the future. */
     Instant finishedAt(String member, Instant now) {
         var last = finished.get(member);
-        return Instant.ofEpochSecond(last == null || last.at() > now.plus(CLOCK_SKEW).getEpochSecond() ? 0 : last.at());
+        return Instant.ofEpochSecond(
+                last == null || last.at() > now.plus(CLOCK_SKEW).getEpochSecond() ? 0 : last.at());
     }
 }

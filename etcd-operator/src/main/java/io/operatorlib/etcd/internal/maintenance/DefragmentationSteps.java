@@ -113,8 +113,7 @@ final class DefragmentationSteps {
     /** The failure because of which nothing begins now. */
     Optional<DefragmentationRecord.Failure> pause() {
         return Optional.ofNullable(record.failure())
-                .filter(failure -> failure.generation() == seen.meta().generation()
-                        && failure.pausesAt(seen.now()));
+                .filter(failure -> failure.generation() == seen.meta().generation() && failure.pausesAt(seen.now()));
     }
 
     /** Why none of these members can be defragmented; empty if one can, as soon as the cluster is at rest. */

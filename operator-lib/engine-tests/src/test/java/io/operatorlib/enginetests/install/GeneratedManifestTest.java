@@ -118,7 +118,8 @@ class GeneratedManifestTest {
 
     @Test
     void plansMayPatchTheResourcesOfTheOperatorsOwnCrdsOnly() {
-        var foreign = Operator.named("web").controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
+        var foreign =
+                Operator.named("web").controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
 
         assertThat(grants(PLAIN.installManifest())).contains("patch websites");
         assertThat(grants(foreign.installManifest("--image=a"))).doesNotContain("patch websites");
@@ -136,7 +137,8 @@ class GeneratedManifestTest {
     @Test
     void onlyConversionsReachReplicasThatAreNotReady() {
         assertThat(FULL.installManifest()).contains("publishNotReadyAddresses: true");
-        assertThat(FULL.webhookServer(ConversionServer.behindService("web").port(8443)).installManifest())
+        assertThat(FULL.webhookServer(ConversionServer.behindService("web").port(8443))
+                        .installManifest())
                 .contains("containerPort: 8443")
                 .doesNotContain("publishNotReadyAddresses");
     }
@@ -164,8 +166,10 @@ class GeneratedManifestTest {
         String west = FULL.shard(Shard.named("west").withLabels("!a")).installManifest();
 
         assertThat(names(east)).contains("Deployment web-east in web", "ClusterRoleBinding web-east");
-        assertThat(Json.object(spec(east, "Deployment"), "template", "metadata", "labels").asMap())
-                .containsAllEntriesOf(Json.object(spec(west, "Service"), "selector").asMap());
+        assertThat(Json.object(spec(east, "Deployment"), "template", "metadata", "labels")
+                        .asMap())
+                .containsAllEntriesOf(
+                        Json.object(spec(west, "Service"), "selector").asMap());
     }
 
     @ParameterizedTest
@@ -188,7 +192,9 @@ class GeneratedManifestTest {
             chart target/no-chart --namespace=a | is not an option
             """)
     void badArgumentsSayWhatToDo(String arguments, String message) {
-        assertThatIllegalArgumentException().isThrownBy(() -> PLAIN.run(arguments.split(" "))).withMessageContaining(message);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PLAIN.run(arguments.split(" ")))
+                .withMessageContaining(message);
     }
 
     @Test
@@ -228,7 +234,9 @@ class GeneratedManifestTest {
             try {
                 manifest = PLAIN.installManifest("--skip-crds", options.get(seed % 3) + value);
             } catch (IllegalArgumentException e) {
-                assertThat(e.getMessage()).as("seed %d", seed).containsPattern("needs a value|not an image|the name of");
+                assertThat(e.getMessage())
+                        .as("seed %d", seed)
+                        .containsPattern("needs a value|not an image|the name of");
                 continue;
             }
             accepted++;

@@ -36,8 +36,10 @@ final class Operators {
     private static final Controller<?, ?> CONTROLLER =
             Controller.of(Websites.V2).owns(V1ConfigMap.class).reconcile(seen -> Plan.withoutStatus());
 
-    static final Operator PLAIN =
-            Operator.named("web").crd(Crd.hub(Websites.V2)).controller(CONTROLLER).installation(IMAGE);
+    static final Operator PLAIN = Operator.named("web")
+            .crd(Crd.hub(Websites.V2))
+            .controller(CONTROLLER)
+            .installation(IMAGE);
 
     static final Operator FULL = Operator.named("web")
             .installation(IMAGE.env("TEXT", AWKWARD)
@@ -50,9 +52,14 @@ final class Operators {
                               - {name: proxy, image: "proxy:1"}
                               - {name: web, resources: {limits: {memory: 1Gi}}}
                             """))
-                    .grant(new V1PolicyRule().addApiGroupsItem("").addResourcesItem("pods/exec").addVerbsItem("create"))
+                    .grant(new V1PolicyRule()
+                            .addApiGroupsItem("")
+                            .addResourcesItem("pods/exec")
+                            .addVerbsItem("create"))
                     .withhold("configmaps", "delete")
-                    .add(new V1ConfigMap().metadata(new V1ObjectMeta().name("settings")).putDataItem("y", AWKWARD))
+                    .add(new V1ConfigMap()
+                            .metadata(new V1ObjectMeta().name("settings"))
+                            .putDataItem("y", AWKWARD))
                     .add(new V1ClusterRole().metadata(new V1ObjectMeta().name("web-user"))))
             .crd(Websites.CRD)
             .controller(CONTROLLER.watches(

@@ -56,27 +56,42 @@ interface ChildCases {
     @Test
     default void onlyWhatThisControllerHasAppliedForThisResourceIsPruned() {
         shop().start(
-                Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> maps(seen, text(seen)).prune()),
-                Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> maps(seen, "second").prune()));
+                        Controller.of(APP)
+                                .owns(V1ConfigMap.class)
+                                .reconcile(seen -> maps(seen, text(seen)).prune()),
+                        Controller.of(APP)
+                                .owns(V1ConfigMap.class)
+                                .reconcile(seen -> maps(seen, "second").prune()));
         shop().declare("a", "x y shared");
         shop().declare("b", "x y");
-        shop().await("the maps", () -> existing(MAPS, "a-shared", "a-second", "b-y").size() == 3);
-        String owner = Json.list(shop().get(MAPS, "a-x"), "metadata", "ownerReferences").get(0).toString();
+        shop().await(
+                        "the maps",
+                        () -> existing(MAPS, "a-shared", "a-second", "b-y").size() == 3);
+        String owner = Json.list(shop().get(MAPS, "a-x"), "metadata", "ownerReferences")
+                .get(0)
+                .toString();
         shop().create(MAPS, "{'metadata':{'name':'a-foreign','ownerReferences':[" + owner + "]}}");
-        shop().patch(MAPS, "a-shared", "{'metadata':{'ownerReferences':[" + owner
-                + ",{'apiVersion':'v1','kind':'Pod','name':'p','uid':'u'}]}}");
+        shop().patch(
+                        MAPS,
+                        "a-shared",
+                        "{'metadata':{'ownerReferences':[" + owner
+                                + ",{'apiVersion':'v1','kind':'Pod','name':'p','uid':'u'}]}}");
 
         shop().declare("a", "x");
         shop().await("a-y is pruned", () -> existing(MAPS, "a-y").isEmpty());
 
-        assertThat(existing(MAPS, "a-x", "a-shared", "a-second", "a-foreign", "b-y")).hasSize(5);
+        assertThat(existing(MAPS, "a-x", "a-shared", "a-second", "a-foreign", "b-y"))
+                .hasSize(5);
         assertThat(shop().writes("/a-second")).isEqualTo(1);
     }
 
     @Test
     default void aChildThatLosesItsOwnerJustBeforeItIsPrunedStays() {
-        var names = Selection.of(V1ConfigMap.class).transform(String.class, map -> map.getMetadata().getName());
-        shop().start(Controller.of(APP).owns(names).reconcile(seen -> maps(seen, text(seen)).prune()));
+        var names = Selection.of(V1ConfigMap.class)
+                .transform(String.class, map -> map.getMetadata().getName());
+        shop().start(Controller.of(APP)
+                .owns(names)
+                .reconcile(seen -> maps(seen, text(seen)).prune()));
         shop().declare("a", "x y z");
         shop().beforeWrite("/a-y", () -> shop().patch(MAPS, "a-y", "{'metadata':{'ownerReferences':null}}"));
 
@@ -106,10 +121,12 @@ interface ChildCases {
 
     @Test
     default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
-        shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> maps(seen, text(seen))
-                .when(text(seen).contains("go"), maps(seen, "late"))
-                .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
-                .prune()));
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .reconcile(seen -> maps(seen, text(seen))
+                        .when(text(seen).contains("go"), maps(seen, "late"))
+                        .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
+                        .prune()));
         shop().declare("a", "kept");
         assertThat(existing(MAPS, "a-late")).isEmpty();
         shop().declare("a", "go");
@@ -123,16 +140,23 @@ interface ChildCases {
     @Test
     default void anIndependentFailureStopsOnlyItsOwnStepsAndKeepsTheFinalizer() {
         shop().create(MAPS, "{'metadata':{'name':'a-taken'}}");
-        shop().start(Controller.of(APP).owns(V1ConfigMap.class).finalizer("example.com/f").reconcile(seen -> seen.deleting()
-                ? Plan.of(Status.of("ending")).independently(Plan.<Status>withoutStatus().prune().apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD"))))
-                : Plan.<Status>withoutStatus()
-                        .finalizer("example.com/f")
-                        .independently(maps(seen, "INVALID after").remember("done", "yes"))
-                        .independently(maps(seen, "taken later"))
-                        .and(maps(seen, "main"))));
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .finalizer("example.com/f")
+                .reconcile(seen -> seen.deleting()
+                        ? Plan.of(Status.of("ending"))
+                                .independently(Plan.<Status>withoutStatus()
+                                        .prune()
+                                        .apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD"))))
+                        : Plan.<Status>withoutStatus()
+                                .finalizer("example.com/f")
+                                .independently(maps(seen, "INVALID after").remember("done", "yes"))
+                                .independently(maps(seen, "taken later"))
+                                .and(maps(seen, "main"))));
         shop().declare("a", "");
         assertThat(existing(MAPS, "a-after", "a-later", "a-main")).containsExactly("a-main");
-        assertThat(Json.object(shop().get(APPS, "a"), "metadata", "annotations").keySet()).isEmpty();
+        assertThat(Json.object(shop().get(APPS, "a"), "metadata", "annotations").keySet())
+                .isEmpty();
         assertThat(shop().said("a", "Reconciled")).startsWith("False Invalid").contains("a-taken with AlreadyExists");
 
         // the first failure alone would be retried only after ten minutes
@@ -146,7 +170,8 @@ interface ChildCases {
 
     private void generateKeysOfTheSpec() {
         shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(seen -> {
-            var secret = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("login")).putStringDataItem("user", "u"));
+            var secret = GeneratedSecret.of(
+                    new V1Secret().metadata(seen.ownedMeta("login")).putStringDataItem("user", "u"));
             for (String key : text(seen).split(" ", -1)) {
                 secret = secret.password(key);
             }
@@ -156,7 +181,9 @@ interface ChildCases {
     }
 
     private String value(String key) {
-        return new String(Base64.getDecoder().decode(Json.text(shop().get(SECRETS, "login"), "data", key)), StandardCharsets.UTF_8);
+        return new String(
+                Base64.getDecoder().decode(Json.text(shop().get(SECRETS, "login"), "data", key)),
+                StandardCharsets.UTF_8);
     }
 
     @Test
@@ -188,7 +215,9 @@ interface ChildCases {
     @Test
     default void aSecretOfTheUserIsUsedAndNotChanged() {
         generateKeysOfTheSpec();
-        shop().beforeWrite("/secrets", () -> shop().create(SECRETS, "{'metadata':{'name':'login'},'stringData':{'one':'mine'}}"));
+        shop().beforeWrite(
+                        "/secrets",
+                        () -> shop().create(SECRETS, "{'metadata':{'name':'login'},'stringData':{'one':'mine'}}"));
         shop().submit("a", "one");
         awaitReconciled("True");
         shop().declare("a", "one two");

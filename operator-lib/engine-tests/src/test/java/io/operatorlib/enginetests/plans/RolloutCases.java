@@ -35,7 +35,9 @@ interface RolloutCases {
     Workshop shop();
 
     private void scale(KindRef kind, int replicas) {
-        shop().client.mergePatch(kind, shop().key("a"), "scale", json("{'spec':{'replicas':" + replicas + "}}"), "autoscaler");
+        shop().client
+                .mergePatch(
+                        kind, shop().key("a"), "scale", json("{'spec':{'replicas':" + replicas + "}}"), "autoscaler");
     }
 
     private long replicas(KindRef kind) {
@@ -43,7 +45,8 @@ interface RolloutCases {
     }
 
     private void collect(KindRef kind, String finalizer) {
-        assertThat(Json.list(shop().get(kind, "a"), "metadata", "finalizers").toString()).contains(finalizer);
+        assertThat(Json.list(shop().get(kind, "a"), "metadata", "finalizers").toString())
+                .contains(finalizer);
         shop().patch(kind, "a", "{'metadata':{'finalizers':null}}");
         shop().await("the successor", () -> !shop().get(kind, "a").isEmpty());
     }
@@ -87,14 +90,16 @@ interface RolloutCases {
                             .serviceName(text(seen))
                             .selector(new V1LabelSelector().matchLabels(labels))
                             .template(pods.getTemplate()));
-            return Plan.of(Status.of("")).apply(Rollout.of(seen, set).autoscaled().replaceable());
+            return Plan.of(Status.of(""))
+                    .apply(Rollout.of(seen, set).autoscaled().replaceable());
         }));
         shop().declare("a", "one");
         scale(SETS, 5);
         for (String wrong : List.of("selector", "invalid")) {
             shop().declare("a", wrong);
             assertThat(shop().said("a", "Reconciled")).startsWith("False Invalid");
-            assertThat(Json.text(shop().get(SETS, "a"), "metadata", "deletionTimestamp")).isEmpty();
+            assertThat(Json.text(shop().get(SETS, "a"), "metadata", "deletionTimestamp"))
+                    .isEmpty();
         }
         for (String service : List.of("two", "one")) {
             shop().declare("a", service);
@@ -109,12 +114,21 @@ interface RolloutCases {
     default void aJobRunsOnceForEachChangeAndGetsItsTtlAfterItsSuccessIsStored() {
         shop().start(Controller.of(APP).owns(V1Job.class).reconcile(seen -> {
             var container = new V1Container().name("c").image(text(seen).strip());
-            var pods = new V1PodTemplateSpec().spec(new V1PodSpec().restartPolicy("Never").addContainersItem(container));
-            var job = Rollout.of(seen, new V1Job().metadata(seen.ownedMeta("a")).spec(new V1JobSpec().ttlSecondsAfterFinished(0).template(pods)));
-            return Plan.of(Status.of("")).apply(job).condition(job.readyCondition()).prune();
+            var pods = new V1PodTemplateSpec()
+                    .spec(new V1PodSpec().restartPolicy("Never").addContainersItem(container));
+            var job = Rollout.of(
+                    seen,
+                    new V1Job()
+                            .metadata(seen.ownedMeta("a"))
+                            .spec(new V1JobSpec().ttlSecondsAfterFinished(0).template(pods)));
+            return Plan.of(Status.of(""))
+                    .apply(job)
+                    .condition(job.readyCondition())
+                    .prune();
         }));
         shop().declare("a", "one");
-        assertThat(Json.at(shop().get(JOBS, "a"), "spec", "ttlSecondsAfterFinished")).isNull();
+        assertThat(Json.at(shop().get(JOBS, "a"), "spec", "ttlSecondsAfterFinished"))
+                .isNull();
         shop().patchStatus(JOBS, "a", """
                 {'startTime':'2030-01-01T00:00:00Z','completionTime':'2030-01-01T00:00:00Z','succeeded':1,
                  'conditions':[{'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");

@@ -39,9 +39,12 @@ class RolloutTest {
         return Codec.SHARED.decode(type, object);
     }
 
-    private <O extends KubernetesObject> Observed<Spec, Status> observed(Class<O> type, KubernetesObject applied, String status) {
-        JsonObject live = json("{'metadata':{'uid':'u','generation':2},'status':{'observedGeneration':2," + status + "}}");
-        return app().owned(type, List.of(Codec.SHARED.decode(type, Json.merged(Codec.SHARED.encode(applied), live)))).build();
+    private <O extends KubernetesObject> Observed<Spec, Status> observed(
+            Class<O> type, KubernetesObject applied, String status) {
+        JsonObject live =
+                json("{'metadata':{'uid':'u','generation':2},'status':{'observedGeneration':2," + status + "}}");
+        return app().owned(type, List.of(Codec.SHARED.decode(type, Json.merged(Codec.SHARED.encode(applied), live))))
+                .build();
     }
 
     @ParameterizedTest
@@ -60,7 +63,8 @@ class RolloutTest {
             Job         | parallelism:1 | conditions:[{type:Failed,status:'True'}] | RolloutFailed
             Job         | parallelism:1 | conditions:[{type:Complete,status:'True'}] | RolledOut
             """)
-    void theStatusCountsOnlyForTheSpecThatWasApplied(String kind, String spec, String status, String reason) throws Exception {
+    void theStatusCountsOnlyForTheSpecThatWasApplied(String kind, String spec, String status, String reason)
+            throws Exception {
         var type = Class.forName(V1Job.class.getPackageName() + ".V1" + kind).asSubclass(KubernetesObject.class);
         var seen = observed(type, Rollout.of(empty, workload(type, spec)).desired(), status);
 
@@ -85,18 +89,32 @@ class RolloutTest {
         var job = workload(V1Job.class, "template:{spec:{containers:[{name:c,resources:{limits:{cpu:'500m'}}}]}}");
         var rollout = Rollout.of(empty, job);
         assertThat(List.of(
-                        ((Step.Remember) Plan.withoutStatus().apply(rollout).steps().get(0)).key(),
+                        ((Step.Remember) Plan.withoutStatus()
+                                        .apply(rollout)
+                                        .steps()
+                                        .get(0))
+                                .key(),
                         rollout.desired().getMetadata().getAnnotations().get("operatorlib.io/revision"),
-                        rollout.oncePer("x").desired().getMetadata().getAnnotations().get("operatorlib.io/revision")))
+                        rollout.oncePer("x")
+                                .desired()
+                                .getMetadata()
+                                .getAnnotations()
+                                .get("operatorlib.io/revision")))
                 .containsExactly("job.a-0cbde75c", "45d56ca93150a3aa", "018521c1d42e1715");
-        assertThat(Rollout.of(app().remembered("job.a-0cbde75c", "45d56ca93150a3aa").build(), job).complete()).isTrue();
+        assertThat(Rollout.of(
+                                app().remembered("job.a-0cbde75c", "45d56ca93150a3aa")
+                                        .build(),
+                                job)
+                        .complete())
+                .isTrue();
     }
 
     @Test
     void longNamesOfJobsAreShortenedAndStayDistinct() {
         assertThat(Stream.of("x", "y")
                         .map(end -> new V1Job().metadata(empty.ownedMeta("a.".repeat(126) + end)))
-                        .map(job -> Rollout.of(empty, job).desired().getMetadata().getName()))
+                        .map(job ->
+                                Rollout.of(empty, job).desired().getMetadata().getName()))
                 .doesNotHaveDuplicates()
                 .allMatch(name -> name.length() <= 63 && !name.contains(".-"));
     }
@@ -106,13 +124,16 @@ class RolloutTest {
         var plan = Plan.withoutStatus();
         var secret = new V1Secret().metadata(empty.ownedMeta("s")).putStringDataItem("user", "hidden");
         assertThatThrownBy(() -> Rollout.of(empty, secret)).hasMessageContaining("apply that directly");
-        assertThatThrownBy(() -> Rollout.of(empty, new V1Job().metadata(new V1ObjectMeta().name("j")))).hasMessageContaining("ownedMeta");
-        assertThatThrownBy(() -> Rollout.of(empty, workload(V1Job.class, "")).autoscaled()).hasMessageContaining("not for Job a");
+        assertThatThrownBy(() -> Rollout.of(empty, new V1Job().metadata(new V1ObjectMeta().name("j"))))
+                .hasMessageContaining("ownedMeta");
+        assertThatThrownBy(() -> Rollout.of(empty, workload(V1Job.class, "")).autoscaled())
+                .hasMessageContaining("not for Job a");
         assertThatThrownBy(() -> plan.remember("a/b", "")).hasMessageContaining("use letters");
         assertThatThrownBy(() -> plan.remember("a", "x".repeat(4097))).hasMessageContaining("ConfigMap");
         assertThatThrownBy(() -> plan.generate(GeneratedSecret.of(secret))).hasMessageContaining("add .password");
         assertThatThrownBy(() -> GeneratedSecret.of(secret).password("user")).hasMessageContaining("each key once");
         assertThatThrownBy(() -> GeneratedSecret.of(secret).bytes("key", 7)).hasMessageContaining("8 to 4096");
-        assertThat(plan.generate(GeneratedSecret.of(secret).bytes("key", 8)).toString()).doesNotContain("hidden");
+        assertThat(plan.generate(GeneratedSecret.of(secret).bytes("key", 8)).toString())
+                .doesNotContain("hidden");
     }
 }

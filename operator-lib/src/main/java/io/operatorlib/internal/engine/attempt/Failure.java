@@ -60,7 +60,8 @@ public record Failure(String step, String reason, String message, Duration atLea
         }
         String others = "; also failed: " + all.get(1).step + " with " + all.get(1).reason
                 + (all.size() > 2 ? ", and " + (all.size() - 2) + " more" : "");
-        Duration atLeast = all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow();
+        Duration atLeast =
+                all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow();
         return new Failure(first.step, first.reason, first.message + others, atLeast);
     }
 

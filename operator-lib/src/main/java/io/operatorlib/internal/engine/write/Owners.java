@@ -119,7 +119,8 @@ final class Owners {
         if (isOf(owner, primary)) {
             // All resources of a controller share its field manager, so the apply would remove the other's reference.
             // JOSDK does not mark its references as controlling, so those of a replaced program count, too
-            JsonObject adopted = AdoptedFields.ofChild(live, managers.adoption(applier).managers(), true)
+            JsonObject adopted = AdoptedFields.ofChild(
+                            live, managers.adoption(applier).managers(), true)
                     .fields();
             return controls || appliedByUs || Json.at(adopted, "f:metadata", "f:ownerReferences", edge) != null;
         }
@@ -145,7 +146,8 @@ final class Owners {
             throw taken(target, "and does not belong to this resource");
         }
         if (!applied && !managers.adoption(applier).includes(target.kind())) {
-            throw taken(target, "and does not belong to this resource (ControllerOptions.adoptOwnerless would adopt it)");
+            throw taken(
+                    target, "and does not belong to this resource (ControllerOptions.adoptOwnerless would adopt it)");
         }
         Applicant last;
         synchronized (this) {

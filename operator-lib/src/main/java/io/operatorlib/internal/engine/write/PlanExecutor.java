@@ -140,8 +140,10 @@ public final class PlanExecutor<S, T> {
 
     /** Tells whether a step can be carried out although objects before it are missing: it takes nothing away. */
     private static boolean adds(Step step) {
-        return step instanceof Step.Create || step instanceof Step.Apply || step instanceof Step.Generate
- || (step instanceof Step.ApplyWorkload workload && !workload.replaceable());
+        return step instanceof Step.Create
+                || step instanceof Step.Apply
+                || step instanceof Step.Generate
+                || (step instanceof Step.ApplyWorkload workload && !workload.replaceable());
     }
 
     /** One run through a plan. */
@@ -225,7 +227,10 @@ public final class PlanExecutor<S, T> {
         /** Runs an action, unless it has succeeded already and only its effect does not show yet. */
         private boolean perform(Step.Perform step) throws Exception {
             ExternalAction external = DeprecatedTypes.actionOf(step);
-            var action = new PlannedAction(external, begun.merge(external, 1, Integer::sum), from.meta().deleting());
+            var action = new PlannedAction(
+                    external,
+                    begun.merge(external, 1, Integer::sum),
+                    from.meta().deleting());
             Duration wait = listener.untilRepeat(from.key(), action);
             if (!wait.isZero()) {
                 attempt.repeatAfter(wait);

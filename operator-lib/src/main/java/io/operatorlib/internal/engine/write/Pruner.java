@@ -61,7 +61,8 @@ final class Pruner {
         var planned = new HashSet<Child>();
         targets.namedBy(plan, resource).forEach(object -> {
             planned.add(new Child(object.kind(), object.key()));
-            planned.add(new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
+            planned.add(
+                    new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
         });
         boolean deleted = false;
         for (WatchSelector selector : selectors(step)) {

@@ -49,7 +49,8 @@ final class SecretGenerator<S, T> {
         from.seen().remembered(memory).ifPresent(keys -> known.addAll(List.of(keys.split(",", -1))));
         // a cache is good enough only to confirm that there is nothing to do
         Optional<JsonObject> live = runner.live(attempt, target)
-                .filter(cached -> known.containsAll(secret.keys()) && missing(secret, cached).isEmpty())
+                .filter(cached -> known.containsAll(secret.keys())
+                        && missing(secret, cached).isEmpty())
                 .or(() -> writer.client().find(target.kind(), target.key()));
         var foreign = live.flatMap(object -> Owners.controlledByAnother(target, object, from.meta()));
         if (foreign.isPresent()) {
@@ -76,7 +77,8 @@ final class SecretGenerator<S, T> {
     }
 
     private void add(ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject values) {
-        if (ManagedFields.entries(live).stream().noneMatch(entry -> writer.managers().ours(Json.text(entry, "manager")))
+        if (ManagedFields.entries(live).stream()
+                        .noneMatch(entry -> writer.managers().ours(Json.text(entry, "manager")))
                 && Owners.references(live).isEmpty()) {
             throw new StepRefusedException(
                     StepRefusedException.NOT_OWNED,
@@ -91,7 +93,9 @@ final class SecretGenerator<S, T> {
     }
 
     private static List<String> missing(GeneratedSecret secret, JsonObject live) {
-        return secret.keys().stream().filter(key -> Json.at(live, "data", key) == null).toList();
+        return secret.keys().stream()
+                .filter(key -> Json.at(live, "data", key) == null)
+                .toList();
     }
 
     private JsonObject drawn(GeneratedSecret secret, List<String> keys) {

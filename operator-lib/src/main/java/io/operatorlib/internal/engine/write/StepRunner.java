@@ -192,7 +192,8 @@ public final class StepRunner<S, T> {
     /** @param items whether lists of items with names are merged by their names */
     private boolean patch(
             ReconcileAttempt attempt, Step.Target of, Map<String, ?> change, boolean items, Snapshot<S, T> from) {
-        ObjectRef target = targets.target(of).orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
+        ObjectRef target =
+                targets.target(of).orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
         JsonObject patch = codec.encodePatch(change);
         Owners.checkScope(new ObjectRef(writer.client().located(target.kind()), target.key()), patch, from.meta());
         JsonObject content = patch;

@@ -38,7 +38,9 @@ final class WorkloadApplier<S, T> {
         DesiredObject desired = runner.desired(step.object(), from);
         String memory = Remembered.keyOf("replicas", desired.target().key());
         Optional<JsonObject> live = runner.live(attempt, desired.target());
-        if (step.replaceable() && !from.meta().deleting() && live.filter(WorkloadApplier::deleting).isPresent()) {
+        if (step.replaceable()
+                && !from.meta().deleting()
+                && live.filter(WorkloadApplier::deleting).isPresent()) {
             throw replacing();
         }
         if (step.autoscaled()) {

@@ -97,7 +97,7 @@ public record Plan<T>(
 
     /**
      * Creates a Secret with random values, unless it exists, and {@linkplain #remember remembers} that. A value is never
-     * generated twice: if the Secret is deleted, the step fails with the reason {@code SecretLost}.
+     * generated twice: if anything but a plan deletes the Secret, the step fails with the reason {@code SecretLost}.
      */
     public Plan<T> generate(GeneratedSecret secret) {
         return then(new Step.Generate(secret));

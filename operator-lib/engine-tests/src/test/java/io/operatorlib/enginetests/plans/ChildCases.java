@@ -176,6 +176,9 @@ interface ChildCases {
                 secret = secret.password(key);
             }
             var plan = Plan.of(Status.of(""));
+            if (text(seen).equals("retire")) {
+                return seen.owned(V1Secret.class, "login").map(plan::delete).orElse(plan);
+            }
             return (text(seen).equals("off") ? plan : plan.generate(secret)).prune();
         }));
     }
@@ -209,6 +212,16 @@ interface ChildCases {
         String annotation = shop().said("a", "Reconciled").replaceAll(".*annotation (\\S+) .*", "$1");
         shop().patch(APPS, "a", "{'metadata':{'annotations':{'" + annotation + "':null}}}");
         awaitReconciled("True");
+        assertThat(value("one")).hasSize(32).isNotEqualTo(first);
+    }
+
+    @Test
+    default void aSecretThatAPlanHasDeletedCanBeGeneratedAgain() {
+        generateKeysOfTheSpec();
+        shop().declare("a", "one");
+        String first = value("one");
+        shop().declare("a", "retire");
+        shop().declare("a", "one");
         assertThat(value("one")).hasSize(32).isNotEqualTo(first);
     }
 

@@ -44,7 +44,7 @@ final class SecretGenerator<S, T> {
         }
         DesiredObject desired = runner.desired(secret.template(), from);
         ObjectRef target = desired.target();
-        String memory = Remembered.keyOf("secret", target.key());
+        String memory = memoryOf(target);
         var known = new TreeSet<String>();
         from.seen().remembered(memory).ifPresent(keys -> known.addAll(List.of(keys.split(",", -1))));
         // a cache is good enough only to confirm that there is nothing to do
@@ -74,6 +74,17 @@ final class SecretGenerator<S, T> {
         }
         known.addAll(secret.keys());
         return runner.remember(attempt, memory, String.join(",", known), from) || !missing.isEmpty();
+    }
+
+    /** A Secret that a plan deletes is not lost. This comes first, because after the deletion no plan names it any more. */
+    void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<S, T> from) {
+        if (target.kind().group().isEmpty() && target.kind().kind().equals("Secret")) {
+            runner.remember(attempt, memoryOf(target), null, from);
+        }
+    }
+
+    private static String memoryOf(ObjectRef secret) {
+        return Remembered.keyOf("secret", secret.key());
     }
 
     private void add(ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject values) {

@@ -111,10 +111,10 @@ public final class StepRunner<S, T> {
             return patch(attempt, patch.target(), patch.patch(), true, from);
         }
         if (step instanceof Step.Delete delete) {
-            return delete(attempt, delete, DeletionPropagation.BACKGROUND);
+            return delete(attempt, delete, DeletionPropagation.BACKGROUND, from);
         }
         if (step instanceof Step.DeleteWithPropagation delete) {
-            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation());
+            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation(), from);
         }
         return perform(attempt, DeprecatedTypes.actionOf((Step.Perform) step), from);
     }
@@ -268,7 +268,8 @@ public final class StepRunner<S, T> {
         return Json.with(patch, "metadata", meta);
     }
 
-    private boolean delete(ReconcileAttempt attempt, Step.Delete step, DeletionPropagation propagation) {
+    private boolean delete(
+            ReconcileAttempt attempt, Step.Delete step, DeletionPropagation propagation, Snapshot<S, T> from) {
         Optional<ObjectRef> known = targets.target(step.target());
         if (known.isEmpty()) {
             return false;
@@ -283,6 +284,7 @@ public final class StepRunner<S, T> {
                 && goingAsSoon(cached.get().json(), step)) {
             return false;
         }
+        secrets.retire(attempt, target, from);
         var options = DeleteOptions.DEFAULT
                 .uid(uid)
                 .resourceVersion(step.resourceVersion())

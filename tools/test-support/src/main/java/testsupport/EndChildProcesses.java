@@ -21,7 +21,7 @@ public final class EndChildProcesses implements LauncherSessionListener {
     }
 
     // until none is left: the tests still run, and the next one may start further processes
-    private static void kill() {
+    static void kill() {
         for (int round = 0; round < ROUNDS; round++) {
             var processes = ProcessHandle.current().descendants().toList();
             if (processes.isEmpty()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class InstalledRolesE2E {
     @Test
     void theShippedRolesAreEnoughAndNoMoreThanEnough(@TempDir Path folder) throws Exception {
         String manifest = Files.readString(programs.operator().resolve("deploy/install.yaml"));
-        try (var cluster = programs.cluster(folder)) {
+        try (var cluster = ArchivedOperator.startCluster(programs, folder)) {
             var use = cluster.server().roleUse(InstalledRoles.OPERATOR);
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             asCoreosLeftIt(admin);

@@ -3,6 +3,7 @@ package io.operatorlib.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.testing.cluster.Kubectl;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class KubectlE2E {
         Path program = Programs.kubectl();
         var programs = BuildOutput.programs();
         String manifest = BuildOutput.manifest(1);
-        try (var cluster = programs.cluster(folder.resolve("cluster"));
+        try (var cluster = ArchivedOperator.startCluster(programs, folder.resolve("cluster"));
                 var forwards = new PortForwards(program, cluster.kubeconfig(), "default")) {
             var api = KubeApis.fromKubeconfig(cluster.kubeconfig());
             var admin = new EtcdAdmin(api, "default", forwards);

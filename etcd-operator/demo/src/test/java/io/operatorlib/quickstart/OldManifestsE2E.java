@@ -8,6 +8,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.testing.cluster.Kubectl;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class OldManifestsE2E {
     @Test
     void oldManifestsAreAppliedAndReadBackAndRunIfTheyAreSupported(@TempDir Path folder) throws Exception {
         Path program = Programs.kubectl();
-        try (var cluster = programs.cluster(folder.resolve("cluster"))) {
+        try (var cluster = ArchivedOperator.startCluster(programs, folder.resolve("cluster"))) {
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             var kubectl = new Kubectl(program, cluster.kubeconfig(), folder);
             admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml")));

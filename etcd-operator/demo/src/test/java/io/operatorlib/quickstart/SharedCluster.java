@@ -9,6 +9,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.cluster.LocalCluster;
@@ -32,7 +33,7 @@ final class SharedCluster implements AutoCloseable {
     private SharedCluster() {
         try {
             folder = MemoryTempDir.folder("end-to-end-");
-            cluster = programs.cluster(folder);
+            cluster = ArchivedOperator.startCluster(programs, folder);
             api = KubeApis.fromKubeconfig(cluster.kubeconfig());
             var admin = new EtcdAdmin(api);
             admin.apply(BuildOutput.manifest(1));

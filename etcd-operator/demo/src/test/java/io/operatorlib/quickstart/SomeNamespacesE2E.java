@@ -3,6 +3,7 @@ package io.operatorlib.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class SomeNamespacesE2E {
     void itRunsAndBacksUpAClusterWithTheRolesOfOneNamespace(@TempDir Path folder) throws Exception {
         var programs = BuildOutput.programs();
         String version = programs.etcds().lastKey();
-        try (var cluster = programs.cluster(folder)) {
+        try (var cluster = ArchivedOperator.startCluster(programs, folder)) {
             var use = cluster.server().roleUse(InstalledRoles.OPERATOR);
             var api = KubeApis.fromKubeconfig(cluster.kubeconfig());
             var others = new EtcdAdmin(api);

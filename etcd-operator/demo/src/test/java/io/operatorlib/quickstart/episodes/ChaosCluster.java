@@ -15,6 +15,7 @@ import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.MemoryTempDir;
 import io.operatorlib.quickstart.OperatorCrashes;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.cluster.LocalCluster;
@@ -98,8 +99,8 @@ final class ChaosCluster implements AutoCloseable {
         }
 
         LocalClusterOptions options() throws IOException {
-            var options =
-                    OperatorCrashes.withShortBackoff(programs.options(folder)).through(network, PEERS);
+            var options = OperatorCrashes.withShortBackoff(ArchivedOperator.options(programs, folder))
+                    .through(network, PEERS);
             return disksAreSized ? options.withSizedVolumes() : options;
         }
     }

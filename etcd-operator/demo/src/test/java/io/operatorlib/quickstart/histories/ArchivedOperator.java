@@ -2,9 +2,15 @@ package io.operatorlib.quickstart.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.LocalPrograms;
+import io.operatorlib.quickstart.MemoryTempDir;
 import io.operatorlib.quickstart.ObjectStore;
+import io.operatorlib.testing.cluster.LocalCluster;
+import io.operatorlib.testing.cluster.LocalClusterOptions;
+import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,21 +18,53 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.spi.ToolProvider;
 import testsupport.Checkout;
+import testsupport.Loopback;
 import testsupport.Programs;
 
 /**
- * The operator of the last build as one folder with a class archive, like its image. A history starts it some dozen times, and
- * would spend most of its time on mounting jars and loading classes.
+ * The operator of the last build as one folder with a class archive, like its image. The tests start it for every Job, and
+ * would spend much of their time on mounting jars and loading classes.
  */
-final class ArchivedOperator {
+public final class ArchivedOperator {
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
+
+    /** All tests of a JVM share it. */
+    private static final Supplier<LocalImage> IMAGE = Suppliers.memoize(ArchivedOperator::buildImage);
 
     private ArchivedOperator() {}
 
+    /** The options of a local cluster with these programs, and with this form of the operator. */
+    public static LocalClusterOptions options(LocalPrograms programs, Path folder) throws IOException {
+        var options = programs.options(folder);
+        var images = new ArrayList<>(List.of(IMAGE.get()));
+        images.addAll(options.images().images());
+        return options.images(new ImageCatalog(images));
+    }
+
+    /** Starts a cluster with these {@link #options}. */
+    public static LocalCluster startCluster(LocalPrograms programs, Path folder) throws IOException {
+        return LocalCluster.start(options(programs, folder));
+    }
+
+    private static LocalImage buildImage() {
+        try {
+            Path folder = MemoryTempDir.folder("operator-image-");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.delete(folder)));
+            String host = Loopback.host();
+            try (var store = ObjectStore.start(Programs.s3Server(), folder.resolve("s3"), host, "backups")) {
+                return buildImage(folder, store, host);
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("cannot build the operator's image", e);
+        }
+    }
+
     /** @param host a loopback address for the etcd of which the training run stores a snapshot */
-    static LocalImage image(Path folder, ObjectStore store, String host) throws IOException, InterruptedException {
+    private static LocalImage buildImage(Path folder, ObjectStore store, String host)
+            throws IOException, InterruptedException {
         Path app = Files.createDirectory(folder.resolve("app"));
         Path built = Checkout.file("etcd-operator/target");
         try (var jars = Files.list(built.resolve("lib"))) {
@@ -49,6 +87,8 @@ final class ArchivedOperator {
     private static List<String> command(Path app, String archiveOption) {
         return List.of(
                 JAVA + "/bin/java",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",

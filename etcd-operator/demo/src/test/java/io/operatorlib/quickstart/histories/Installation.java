@@ -46,11 +46,9 @@ final class Installation implements AutoCloseable {
         var images = new ArrayList<LocalImage>();
         images.add(LocalImage.programs("kube-apiserver:*", Programs.kubernetes().resolve("kube-apiserver")));
         folder = MemoryTempDir.folder("histories-");
-        String host = Loopback.host();
-        store = ObjectStore.start(Programs.s3Server(), folder.resolve("s3"), host, "backups");
+        store = ObjectStore.start(Programs.s3Server(), folder.resolve("s3"), Loopback.host(), "backups");
         try {
-            images.add(ArchivedOperator.image(folder, store, host));
-            var options = programs.options(Files.createDirectory(folder.resolve("cluster")));
+            var options = ArchivedOperator.options(programs, Files.createDirectory(folder.resolve("cluster")));
             images.addAll(options.images().images());
             cluster = LocalCluster.start(options.images(new ImageCatalog(images)));
             api = KubeApis.fromKubeconfig(cluster.kubeconfig());

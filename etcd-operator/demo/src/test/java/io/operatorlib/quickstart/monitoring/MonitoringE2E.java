@@ -11,6 +11,7 @@ import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberAccess;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class MonitoringE2E {
         var programs = new LocalPrograms(
                 Programs.etcd(7), Checkout.file("etcd-operator"), List.of(Programs.etcd(5), Programs.etcd(6)));
         var versions = List.copyOf(programs.etcds().keySet());
-        try (var cluster = programs.cluster(folder)) {
+        try (var cluster = ArchivedOperator.startCluster(programs, folder)) {
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()), "shop");
             admin.open();
             admin.apply(BuildOutput.manifest(2));

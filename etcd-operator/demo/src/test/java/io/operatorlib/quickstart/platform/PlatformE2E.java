@@ -18,6 +18,7 @@ import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.LocalPrograms;
+import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.ByteArrayInputStream;
@@ -63,7 +64,7 @@ class PlatformE2E {
     @Test
     void aClusterIsCreatedBackedUpUpgradedAndRecovered(@TempDir Path folder) throws Exception {
         var programs = new LocalPrograms(Programs.etcd(5), Checkout.file("etcd-operator"), List.of(Programs.etcd(6)));
-        var options = programs.options(folder);
+        var options = ArchivedOperator.options(programs, folder);
         var images = options.images().with(LocalImage.machine(PlatformWebhook.PROXY_IMAGE));
         try (var platform = new PlatformWebhook("default");
                 var cluster = LocalCluster.start(options.images(images))) {

@@ -138,7 +138,8 @@ public final class InjectionRuns {
 
     private Moments faultFree(Function<Sim, Moments> of) {
         var moments = new ArrayList<Moments>(1);
-        var failure = play(new SimThreads(), Optional.empty(), sim -> moments.add(of.apply(sim)));
+        var threads = new SimThreads();
+        var failure = play(threads, Optional.empty(), sim -> moments.add(of.apply(sim)));
         if (failure.isPresent()) {
             var lines = new ArrayList<>(failure.get().lines().toList());
             lines.add(1, "  replay: " + replayCommand(name + "/" + seed + "/" + NO_FAULT));
@@ -147,6 +148,7 @@ public final class InjectionRuns {
                     "scenario \"" + name + "\" fails without any fault, seed " + seed + ": " + String.join("\n", lines),
                     null);
         }
+        threads.close();
         return moments.get(0);
     }
 

@@ -91,8 +91,11 @@
     <test.jit>-XX:TieredStopAtLevel=${test.jit.level}</test.jit>
     <!-- For simulations of a few minutes: the optimizing compiler with little inlining, which pays off after half a minute. -->
     <test.jit.simulations>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:Tier3DelayOn=1000</test.jit.simulations>
-    <!-- for the module whose tests last longer than those of all that are built beside it -->
-    <test.forks>2</test.forks>
+
+    <!-- Huge pages save a tenth of the processor time in a virtual machine. Where there are none, Java ignores the option. -->
+    <test.memory>-XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=256m</test.memory>
+    <!-- for each test without a @Timeout: see testsupport.Deadlines -->
+    <operatorlib.tests.deadlineSeconds>600</operatorlib.tests.deadlineSeconds>
 
     <!-- the agent of -Pcoverage is put here -->
     <argLine></argLine>
@@ -199,9 +202,10 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <operatorlib.tests.lock>shared</operatorlib.tests.lock>
+              <operatorlib.tests.deadlineSeconds>${operatorlib.tests.deadlineSeconds}</operatorlib.tests.deadlineSeconds>
             </systemPropertyVariables>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseParallelGC ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+            <argLine>@{argLine} ${unsafe.allowed} ${test.memory} -Xms768m -XX:+UseParallelGC ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -212,9 +216,14 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <operatorlib.tests.lock>exclusive</operatorlib.tests.lock>
+              <operatorlib.tests.deadlineSeconds>${operatorlib.tests.deadlineSeconds}</operatorlib.tests.deadlineSeconds>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- kubectl, kube-apiserver and etcd live briefly here, and need not save memory -->
+              <GOGC>400</GOGC>
+            </environmentVariables>
             <!-- these tests wait for other programs, and end before the optimizing compiler pays off -->
-            <argLine>@{argLine} ${unsafe.allowed} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</argLine>
+            <argLine>@{argLine} ${unsafe.allowed} ${test.memory} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -230,6 +239,14 @@
                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
               </manifestEntries>
             </archive>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <configuration>
+            <!-- or each build but the first warns of the jars that it replaces -->
+            <silent>true</silent>
           </configuration>
         </plugin>
         <plugin>
@@ -344,11 +361,6 @@
     <!-- Of the classes named *Test, runs only those that take a sample of seeds or crash points, with the large sample. -->
     <profile>
       <id>large</id>
-      <properties>
-        <test.forks>1</test.forks>
-        <test.jit.level>4</test.jit.level>
-        <test.jit.simulations>-XX:TieredStopAtLevel=4</test.jit.simulations>
-      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -361,6 +373,29 @@
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>
                 </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
+    <!-- What tests print goes to target/surefire-reports/*-output.txt, unless -Dtest selects some of them. -->
+    <profile>
+      <id>quiet-tests</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <redirectTestOutputToFile>true</redirectTestOutputToFile>
               </configuration>
             </plugin>
           </plugins>
@@ -496,6 +531,7 @@
     <profile>
       <id>nightly</id>
       <properties>
+        <operatorlib.tests.deadlineSeconds>86400</operatorlib.tests.deadlineSeconds>
         <test.jit.level>4</test.jit.level>
         <test.jit.simulations>-XX:TieredStopAtLevel=4</test.jit.simulations>
       </properties>

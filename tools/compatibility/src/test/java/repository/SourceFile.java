@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -30,6 +31,10 @@ final class SourceFile {
             "\"(?:[^\"\\\\]++|\\\\.)*+\"",
             "'(?:[^'\\\\]++|\\\\.)*+'"));
 
+    /** Shared, because each new one opens all jars of the class path. */
+    private static final JavaFileManager FILES =
+            ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null);
+
     private final String text;
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
@@ -42,7 +47,7 @@ final class SourceFile {
             }
         };
         var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, diagnostic -> {}, List.of("-proc:none"), null, List.of(source));
+                .getTask(null, FILES, diagnostic -> {}, List.of("-proc:none"), null, List.of(source));
         this.text = text;
         this.positions = Trees.instance(task).getSourcePositions();
         try {

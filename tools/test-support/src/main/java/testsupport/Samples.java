@@ -11,19 +11,11 @@ public final class Samples {
     /** Whether the large samples run. */
     public static final boolean LARGE = Boolean.getBoolean("operatorlib.samples.large");
 
-    /** Whether the longest of the large samples take a third of their runs, as {@code .ci/run} asks on a slow machine. */
-    public static final boolean THIN = Boolean.getBoolean("operatorlib.samples.thin");
-
     private Samples() {}
 
     /** One of the two sizes. */
     public static int size(int small, int large) {
         return LARGE ? large : small;
-    }
-
-    /** The size of a long sample, or a third of it if samples are {@link #THIN}. */
-    public static int thinned(int size) {
-        return THIN ? (size + 2) / 3 : size;
     }
 
     /** All cases in the large sample; in the small one, every n-th from the first. */

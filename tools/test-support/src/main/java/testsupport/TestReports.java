@@ -1,12 +1,15 @@
 package testsupport;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -16,8 +19,8 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * The last step of CI: compares the test classes of all modules with the reports of Surefire and Failsafe. It fails if a
- * class has not run, or if a test was skipped.
+ * The last step of {@code .ci/run}: compares the test classes of all modules with the reports of Surefire and Failsafe. It
+ * fails if a class has not run, or if a test has failed, was skipped or has exceeded its deadline.
  */
 public final class TestReports {
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
@@ -32,27 +35,76 @@ public final class TestReports {
     private static final Pattern USES_SAMPLES =
             Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(");
 
-    private final Path root;
-    private final List<String> problems = new ArrayList<>();
-    private int passed;
+    private static final int SLOWEST = 20;
 
-    TestReports(Path root) {
-        this.root = root;
+    /** The parts of {@code .ci/run} that run tests. */
+    enum Part {
+        VERIFY("surefire", ""),
+        SIMULATIONS("surefire", "-large"),
+        INTEGRATION("failsafe", ""),
+        E2E("failsafe", "");
+
+        private final String report;
+
+        Part(String plugin, String suffix) {
+            report = "target/" + plugin + "-reports/TEST-%s" + suffix + ".xml";
+        }
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    /** Prints the problems and the number of tests, and exits with 1 if there is a problem. */
+    private record Timing(double seconds, Part part, String name) {}
+
+    private final Path root;
+    private final List<Part> parts;
+    private final List<String> problems = new ArrayList<>();
+    private final List<Timing> timings = new ArrayList<>();
+    private int passed;
+
+    TestReports(Path root, List<Part> parts) {
+        this.root = root;
+        this.parts = parts;
+    }
+
+    /**
+     * Prints the slowest classes, the problems and the number of tests, and exits with 1 if there is a problem.
+     *
+     * @param arguments the parts that have run
+     */
     public static void main(String[] arguments) {
-        var reports = new TestReports(Checkout.ROOT);
+        var parts = Stream.of(arguments).map(name -> Part.valueOf(name.toUpperCase(Locale.ROOT)));
+        var reports = new TestReports(Checkout.ROOT, parts.toList());
         List<String> problems = reports.check();
+        System.out.println("== the slowest classes; their times overlap");
+        reports.listSlowest().forEach(System.out::println);
+        System.out.println("== tests");
         problems.forEach(System.out::println);
         System.out.println(reports.passed + " passed, " + problems.size() + " failed");
         System.exit(problems.isEmpty() ? 0 : 1);
+    }
+
+    List<String> listSlowest() {
+        return timings.stream()
+                .sorted(Comparator.comparingDouble(Timing::seconds).reversed())
+                .limit(SLOWEST)
+                .map(slow -> String.format(
+                        Locale.ROOT,
+                        "%5.0f s  %-11s  %s",
+                        slow.seconds(),
+                        slow.part().label(),
+                        slow.name()))
+                .toList();
     }
 
     List<String> check() {
         MODULE.matcher(read(root.resolve("pom.xml"))).results().forEach(found -> {
             Path module = root.resolve(found.group(1));
             files(module.resolve("src/test/java")).forEach(source -> checkClass(module, source));
+            files(module.resolve(Deadlines.REPORTS))
+                    .forEach(stacks -> problems.add(
+                            read(stacks).lines().findFirst().orElse("") + "; see " + root.relativize(stacks)));
         });
         return problems;
     }
@@ -62,18 +114,21 @@ public final class TestReports {
                 .relativize(source)
                 .toString()
                 .replace(".java", "")
-                .replace('/', '.');
+                .replace(File.separatorChar, '.');
         String text = read(source);
         boolean inTier = TIER.matcher(name).matches();
         if (ABSTRACT.matcher(text).find() || !(inTier || HAS_TESTS.matcher(text).find())) {
             return;
         }
         if (inTier) {
-            Path reports = module.resolve("target/surefire-reports");
-            Path ofFailsafe = module.resolve("target/failsafe-reports/TEST-" + name + ".xml");
-            checkReport(name, Files.exists(ofFailsafe) ? ofFailsafe : reports.resolve("TEST-" + name + ".xml"));
-            if (name.endsWith("Test") && USES_SAMPLES.matcher(text).find()) {
-                checkReport(name + " with large samples (@Sampled)", reports.resolve("TEST-" + name + "-large.xml"));
+            Part part = findPart(module, name);
+            checkReport(module, name, part);
+            if (USES_SAMPLES.matcher(text).find()) {
+                if (part == Part.VERIFY) {
+                    checkReport(module, name, Part.SIMULATIONS);
+                } else {
+                    problems.add(name + " never gets its large samples: end its name with Test");
+                }
             }
         } else if (!name.endsWith("Nightly")) {
             problems.add(name + " belongs to no tier: end its name with Test, IT, E2E or Nightly");
@@ -90,12 +145,30 @@ public final class TestReports {
                                 && read(file).contains("-Dit.test=*Nightly")));
     }
 
-    private void checkReport(String name, Path report) {
-        NodeList tests = Files.exists(report) ? parse(report).getElementsByTagName("testcase") : null;
-        if (tests == null || tests.getLength() == 0) {
+    private static Part findPart(Path module, String name) {
+        if (name.endsWith("E2E")) {
+            return Part.E2E;
+        }
+        // a module's POM gives Failsafe the classes that cannot be renamed
+        String include = "<include>**/" + name.substring(name.lastIndexOf('.') + 1) + ".java</include>";
+        return name.endsWith("IT") || read(module.resolve("pom.xml")).contains(include)
+                ? Part.INTEGRATION
+                : Part.VERIFY;
+    }
+
+    private void checkReport(Path module, String className, Part part) {
+        if (!parts.contains(part)) {
+            return;
+        }
+        String name = className + (part == Part.SIMULATIONS ? " with large samples (@Sampled)" : "");
+        Path report = module.resolve(part.report.formatted(className));
+        Element suite = Files.exists(report) ? parse(report) : null;
+        if (suite == null || suite.getElementsByTagName("testcase").getLength() == 0) {
             problems.add(name + " has not run");
             return;
         }
+        timings.add(new Timing(Double.parseDouble(suite.getAttribute("time")), part, className));
+        NodeList tests = suite.getElementsByTagName("testcase");
         for (int i = 0; i < tests.getLength(); i++) {
             var test = (Element) tests.item(i);
             Stream.of("skipped", "failure", "error")

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.TestReports.Part;
 
 class TestReportsTest {
     private static final String PASSED = "<testcase name='works'/>";
@@ -17,6 +18,7 @@ class TestReportsTest {
     TestReportsTest(@TempDir Path root) throws IOException {
         this.root = root;
         write("pom.xml", "<module>a/b</module>");
+        write("a/b/pom.xml", "<include>**/FrozenTest.java</include>");
     }
 
     @Test
@@ -81,8 +83,53 @@ class TestReportsTest {
         assertThat(problems()).isEmpty();
     }
 
+    @Test
+    void onlyThePartsThatHaveRunNeedReports() throws IOException {
+        for (String name : List.of("OneTest", "FrozenTest", "TwoIT", "ThreeE2E")) {
+            source(name, "");
+        }
+
+        assertThat(new TestReports(root, List.of(Part.VERIFY)).check()).containsExactly("p.OneTest has not run");
+        assertThat(new TestReports(root, List.of(Part.INTEGRATION)).check())
+                .containsExactly("p.FrozenTest has not run", "p.TwoIT has not run");
+    }
+
+    @Test
+    void anIntegrationTestMayNotTakeSamples() throws IOException {
+        source("OneIT", "int seeds = Samples" + ".size(1, 10);");
+        report("failsafe", "OneIT", PASSED);
+
+        assertThat(problems()).singleElement().asString().contains("p.OneIT never gets its large samples");
+    }
+
+    @Test
+    void anExceededDeadlineIsAProblemAlsoIfTheTestHasPassed() throws IOException {
+        source("OneIT", "");
+        report("failsafe", "OneIT", PASSED);
+        write("a/b/" + Deadlines.REPORTS + "/stacks-1.txt", "OneIT is late\nmain");
+
+        assertThat(problems()).singleElement().asString().startsWith("OneIT is late; see a");
+    }
+
+    @Test
+    void theTwentySlowestClassesAreListedWithTheSlowestFirst() throws IOException {
+        for (int seconds = 1; seconds <= 21; seconds++) {
+            source("N" + seconds + "IT", "");
+            write(
+                    "a/b/target/failsafe-reports/TEST-p.N" + seconds + "IT.xml",
+                    "<testsuite time='" + seconds + ".2'>" + PASSED + "</testsuite>");
+        }
+        var reports = new TestReports(root, List.of(Part.INTEGRATION));
+
+        assertThat(reports.check()).isEmpty();
+        assertThat(reports.listSlowest())
+                .hasSize(20)
+                .startsWith("   21 s  integration  p.N21IT")
+                .endsWith("    2 s  integration  p.N2IT");
+    }
+
     private List<String> problems() {
-        return new TestReports(root).check();
+        return new TestReports(root, List.of(Part.values())).check();
     }
 
     private void source(String name, String text) throws IOException {
@@ -90,7 +137,9 @@ class TestReportsTest {
     }
 
     private void report(String plugin, String name, String tests) throws IOException {
-        write("a/b/target/" + plugin + "-reports/TEST-p." + name + ".xml", "<testsuite>" + tests + "</testsuite>");
+        write(
+                "a/b/target/" + plugin + "-reports/TEST-p." + name + ".xml",
+                "<testsuite time='1.5'>" + tests + "</testsuite>");
     }
 
     private Path write(String path, String text) throws IOException {

@@ -15,7 +15,6 @@ import testsupport.Sampled;
 import testsupport.Samples;
 
 /** The life of a wiki has each of the steps that manage children. */
-@Sampled
 class WikiOperatorTest {
     private static final String WIKI = "/apis/example.com/v1/namespaces/default/wikis/docs";
     private static final String CORE = "/api/v1/namespaces/default/";
@@ -24,10 +23,11 @@ class WikiOperatorTest {
     private static final Duration SOON = Duration.ofMinutes(5);
 
     @Test
+    @Sampled
     void eachStepSurvivesCrashesAndLostReplies() {
-        var report = Samples.LARGE && !Samples.THIN
+        var report = Samples.LARGE
                 ? CrashPoints.of("wiki", 1, WikiOperatorTest::live)
-                : CrashPoints.sample("wiki", 1, Samples.size(7, 1), WikiOperatorTest::live);
+                : CrashPoints.sample("wiki", 1, 7, WikiOperatorTest::live);
         System.out.println(report);
         report.orThrow();
     }

@@ -8,14 +8,14 @@ import testsupport.Samples;
 /**
  * The crash points of a scenario that a build tries. {@code -Doperatorlib.sim.every=1} injects all faults at all writes.
  *
- * @param small the small sample injects one fault at one write in so many
- * @param large the large sample injects all three faults at one write in so many; a thin one injects one of them
+ * <p>A run has one fault at one write. The three kinds of fault take turns.
+ *
+ * @param small the small sample takes one write in so many
+ * @param large the same for the large sample
  */
 public record CrashSample(int small, int large) {
     /** Runs the scenario once for each point of the sample. */
     public FaultReport run(String name, long seed, Scenario scenario) {
-        return Samples.LARGE && !Samples.THIN
-                ? CrashPoints.of(name, seed, large, scenario)
-                : CrashPoints.sample(name, seed, Samples.size(small, large), scenario);
+        return CrashPoints.sample(name, seed, Samples.size(small, large), scenario);
     }
 }

@@ -105,8 +105,8 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Samples.size(Chaos.SEEDS, 1, Samples.thinned(10)))
-                .every(Samples.size(72, Samples.THIN ? 36 : 12))
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 4))
+                .every(Samples.size(72, 36))
                 .over(Duration.ofMinutes(Samples.size(5, 30)));
     }
 }

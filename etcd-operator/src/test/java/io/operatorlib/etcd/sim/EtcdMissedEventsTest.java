@@ -26,7 +26,7 @@ class EtcdMissedEventsTest {
     private static final boolean ALL = Boolean.getBoolean("operatorlib.blind.whole");
 
     /** One event in so many; coprime to the number of ways to miss an event, so that all of them occur. */
-    private static final int SAMPLE = Samples.size(23, Samples.THIN ? 15 : 5);
+    private static final int SAMPLE = Samples.size(23, 5);
 
     /** Longer than any event is delayed. */
     private static final Duration AFTER_THE_FAULT = Duration.ofMinutes(1);

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import testsupport.Sampled;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
-@Sampled
 class EtcdUpgradeSnapshotTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
@@ -59,6 +58,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
+    @Sampled
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
         var runs = CRASHES.run("snapshot before an upgrade", 1, sim -> {
             var cluster = running(sim, 1);

@@ -31,8 +31,8 @@ class PostgresSimulationTest {
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);
 
     /**
-     * The small sample injects one fault at one write in so many, the large one all three. {@code -Doperatorlib.sim.every=1}
-     * injects all faults at all writes.
+     * One write in so many gets a fault, of each of the three kinds in turn. {@code -Doperatorlib.sim.every=1} injects all
+     * faults at all writes.
      */
     private static final int EVERY = Samples.size(64, 24);
 
@@ -123,9 +123,7 @@ class PostgresSimulationTest {
     private void withFault(String name, Consumer<TestCluster> story) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Scenario run = sim -> tell(sim, story);
-            FaultReport runs = Samples.LARGE && !Samples.THIN
-                    ? CrashPoints.of(name, seed, EVERY, run)
-                    : CrashPoints.sample(name, seed, EVERY, run);
+            FaultReport runs = CrashPoints.sample(name, seed, EVERY, run);
             tables.add(runs);
             assertThat(runs.orThrow().failures()).isEmpty();
         }

@@ -92,7 +92,7 @@ final class RestoreOnRealEtcdIT {
                 // it has not opened its port yet
             }
             assertThat(System.nanoTime()).as("etcd serves within " + START).isLessThan(end);
-            Thread.onSpinWait();
+            Thread.sleep(50);
         }
     }
 

@@ -35,7 +35,6 @@ import testsupport.Samples;
  *
  * <p>{@code -Doperatorlib.expiry.seeds=10000} runs more seeds, and {@code -Doperatorlib.expiry.first=N} begins with another one.
  */
-@Sampled
 final class CertificateLifetimesTest {
     private static final int SEEDS = Samples.size("operatorlib.expiry.seeds", 2, 10);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
@@ -44,6 +43,7 @@ final class CertificateLifetimesTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     @Test
+    @Sampled
     void noConnectionFailsBecauseOfACertificate() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             new Run(seed, 100).live();

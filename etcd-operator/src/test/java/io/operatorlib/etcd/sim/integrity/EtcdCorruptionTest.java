@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import testsupport.Sampled;
 
 /** Corrupt members on the model of etcd, in which a new member copies the damage of the leader. */
-@Sampled
 class EtcdCorruptionTest {
     private static final CrashSample CRASHES = new CrashSample(97, 11);
     private static final String OFTEN = "{\"corruptionCheck\":{\"intervalSeconds\":20}}";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
+    @Sampled
     void aCorruptLeaderIsReplacedAfterAFaultAtEachWriteAlthoughTheAlarmNamesAFollower() {
         var report = CRASHES.run("a corrupt leader", 1, sim -> {
             var cluster = running(sim, 3);

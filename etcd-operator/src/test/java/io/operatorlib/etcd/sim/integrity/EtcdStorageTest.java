@@ -19,7 +19,6 @@ import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Changes of the storage on the model of etcd, which checks that no acknowledged write is lost. */
-@Sampled
 class EtcdStorageTest {
     private static final CrashSample CRASHES = new CrashSample(97, 23);
 
@@ -57,6 +56,7 @@ class EtcdStorageTest {
 
     @ParameterizedTest
     @MethodSource("changes")
+    @Sampled
     void aChangeIsCompletedAfterAFaultAtEachWrite(Consumer<TestCluster> change) {
         var report = CRASHES.run("storage", 1, sim -> {
             var cluster = cluster(sim);

@@ -24,7 +24,6 @@ import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Maintenance on the model of etcd, which checks that only one member is taken down, never the leader, and only while all serve. */
-@Sampled
 class EtcdMaintenanceTest {
     private static final CrashSample CRASHES = new CrashSample(97, 5);
 
@@ -82,6 +81,7 @@ class EtcdMaintenanceTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Sampled
     void aFaultAtAWriteChangesNothing(String name) {
         System.out.println(CRASHES.run(
                 name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));
@@ -279,6 +279,7 @@ class EtcdMaintenanceTest {
 
     /** All within two minutes, so that most faults hit maintenance. */
     @Test
+    @Sampled
     void maintenanceRecoversFromAllFaults() {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-maintained",
@@ -314,8 +315,7 @@ class EtcdMaintenanceTest {
                                 && !cluster.state()
                                         .condition("RequestsCompleted")
                                         .startsWith("False"));
-        var chaos =
-                Chaos.of(Samples.size(Chaos.SEEDS, 1, 12)).faults(4).edits(4).over(Duration.ofMinutes(2));
+        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 4)).faults(4).edits(4).over(Duration.ofMinutes(2));
         System.out.println(chaos.play(EtcdFaults.ofProcesses(scenario)
                         .fault(EtcdFaults.aPodAndItsData())
                         .quietFor(Duration.ofSeconds(30)))

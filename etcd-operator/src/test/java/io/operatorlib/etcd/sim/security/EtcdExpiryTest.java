@@ -57,7 +57,6 @@ import testsupport.Samples;
  *
  * <p>{@code -Doperatorlib.sim.seeds=20} runs more seeds. {@code CertificateLifetimesTest} runs thousands, without Kubernetes.
  */
-@Sampled
 class EtcdExpiryTest {
     private static final int SEEDS = Samples.size("operatorlib.sim.seeds", 1, 2);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
@@ -70,6 +69,7 @@ class EtcdExpiryTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
     @Test
+    @Sampled
     void noConnectionFailsBecauseACertificateOrAnAuthorityHasEnded() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try (var sim = Sim.seeded(seed)) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import testsupport.Sampled;
 
 /** Declared users on the model of etcd, which refuses an operator without a valid user. */
-@Sampled
 class EtcdUsersTest {
     static final String SECRETS = "/api/v1/namespaces/default/secrets";
     static final String SHOP = """
@@ -78,6 +77,7 @@ class EtcdUsersTest {
     }
 
     @Test
+    @Sampled
     void usersAreAddedChangedAndRemovedAfterACrashAtEachWrite() {
         crashAtEachWrite("users", cluster -> {
             cluster.editSpec("authentication", SHOP);
@@ -93,6 +93,7 @@ class EtcdUsersTest {
     }
 
     @Test
+    @Sampled
     void authenticationThatWasTurnedOnByHandIsTakenOverAfterACrashAtEachWrite() {
         crashAtEachWrite("users by hand", cluster -> {
             List.of(

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Sampled;
 import testsupport.Samples;
 
-@Sampled
 class BuggyOperatorsTest {
     /** A failure with more steps than this is hard to understand. */
     private static final int FEW = 3;
@@ -34,6 +33,7 @@ class BuggyOperatorsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    @Sampled
     void everyBugIsFoundAndReducedToAFewStepsAndTheRepairedTwinPasses(BuggyOperator operator, @TempDir Path folder)
             throws Exception {
         long began = System.nanoTime();

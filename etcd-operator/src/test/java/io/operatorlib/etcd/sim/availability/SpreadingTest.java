@@ -9,9 +9,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Sampled;
 
 /** The placement of members while nodes come and go. */
-class SpreadingIT {
+class SpreadingTest {
     private static String tolerance(TestCluster cluster) {
         return cluster.state().condition("FaultTolerant");
     }
@@ -52,8 +53,9 @@ class SpreadingIT {
     }
 
     @Test
+    @Sampled
     void membersAreSpreadAtEachCrashPoint() {
-        var runs = new CrashSample(5, 1).run("spread", 1, sim -> {
+        var runs = new CrashSample(17, 1).run("spread", 1, sim -> {
             var nodes = crowded(sim, true, false);
             nodes.cluster().injectFaultsFromHere();
             nodes.cordon("node3", false);

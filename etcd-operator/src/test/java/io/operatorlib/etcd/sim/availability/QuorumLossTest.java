@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Members lose their data or their nodes, one or a majority at a time. */
-class QuorumLossIT {
+class QuorumLossTest {
     private static final String RESTORES = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdrestores";
     private static final Duration A_WHILE = Duration.ofSeconds(20);
 

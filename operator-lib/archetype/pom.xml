@@ -37,6 +37,15 @@
           <delimiters>
             <delimiter>@</delimiter>
           </delimiters>
+          <!-- these would drop .gitattributes, here and from the jar -->
+          <addDefaultExcludes>false</addDefaultExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <addDefaultExcludes>false</addDefaultExcludes>
         </configuration>
       </plugin>
     </plugins>

@@ -28,6 +28,7 @@
     <fileSet filtered="true">
       <directory></directory>
       <includes>
+        <include>.gitattributes</include>
         <include>Dockerfile</include>
         <include>example.yaml</include>
         <include>README.md</include>

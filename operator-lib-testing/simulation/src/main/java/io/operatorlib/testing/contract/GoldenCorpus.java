@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * A corpus of objects as earlier releases stored them, {@code name.yaml}, each with its spec in other versions, for example
  * {@code name.v1.json}. Files are only added: {@code SHA256SUMS} has a checksum for each file, and a changed or missing file
- * is an error.
+ * is an error. Line ends do not count, because Git converts them.
  *
  * @param folder the files, of one kind or several
  */
@@ -98,7 +98,7 @@ record GoldenCorpus(Path folder) {
         }
         listed.forEach((name, line) -> {
             Path file = folder.resolve(name);
-            if (!Files.exists(file) || !line.equals(sum(file))) {
+            if (!Files.exists(file) || !sums(file).contains(line)) {
                 throw new AssertionError(file
                         + " was changed or removed, but objects that were stored once must stay readable. Restore the"
                         + " file, and add another one for the new form");
@@ -106,7 +106,7 @@ record GoldenCorpus(Path folder) {
         });
         for (Path file : files()) {
             String name = file.getFileName().toString();
-            if (!name.equals(SUMS) && listed.put(name, sum(file)) == null && !WRITING) {
+            if (!name.equals(SUMS) && listed.putIfAbsent(name, sums(file).get(0)) == null && !WRITING) {
                 throw new AssertionError(
                         file + " is not listed in " + SUMS + ". -Doperatorlib.corpus.write=true adds it");
             }
@@ -116,10 +116,16 @@ record GoldenCorpus(Path folder) {
         }
     }
 
-    private static String sum(Path file) {
+    /** The checksum with LF, and those that earlier releases may have stored: with CRLF, and of the bytes as they are. */
+    private static List<String> sums(Path file) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
-            return HexFormat.of().formatHex(digest) + "  " + file.getFileName();
+            String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String unix = bytes.replace("\r\n", "\n");
+            var sha256 = MessageDigest.getInstance("SHA-256");
+            return Stream.of(unix, unix.replace("\n", "\r\n"), bytes)
+                    .map(form -> sha256.digest(form.getBytes(StandardCharsets.ISO_8859_1)))
+                    .map(digest -> HexFormat.of().formatHex(digest) + "  " + file.getFileName())
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (NoSuchAlgorithmException e) {

@@ -87,19 +87,23 @@ final class SpdyFrames {
      */
     private static byte[] dictionary() {
         try (InputStream file = Objects.requireNonNull(SpdyFrames.class.getResourceAsStream("spdy-dictionary.txt"))) {
-            String[] lines = new String(file.readAllBytes(), StandardCharsets.US_ASCII).split("\n");
-            var bytes = new ByteArrayOutputStream();
-            for (int i = 0; i < lines.length; i++) {
-                byte[] line = lines[i].getBytes(StandardCharsets.US_ASCII);
-                if (i < lines.length - 1) {
-                    bytes.writeBytes(ByteBuffer.allocate(4).putInt(line.length).array());
-                }
-                bytes.writeBytes(line);
-            }
-            return bytes.toByteArray();
+            return parseDictionary(new String(file.readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static byte[] parseDictionary(String text) {
+        String[] lines = text.split("\r?\n");
+        var bytes = new ByteArrayOutputStream();
+        for (int i = 0; i < lines.length; i++) {
+            byte[] line = lines[i].getBytes(StandardCharsets.US_ASCII);
+            if (i < lines.length - 1) {
+                bytes.writeBytes(ByteBuffer.allocate(4).putInt(line.length).array());
+            }
+            bytes.writeBytes(line);
+        }
+        return bytes.toByteArray();
     }
 
     /** Waits for the next relevant frame; empty at the end. Pings are answered. */

@@ -51,6 +51,7 @@
     <google-auth.version>1.57.0</google-auth.version>
     <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
     <kotlin.version>2.4.21</kotlin.version>
@@ -153,6 +154,11 @@
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-sdk-testing</artifactId>
         <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.cel</groupId>

@@ -4,6 +4,7 @@ import io.operatorlib.testing.cluster.kubelet.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class RootFolder {
     private static final Path ROOT = Path.of("/");
+    private static final Path TMP = Path.of("/tmp");
     private static final String HOST = ".host";
 
     private final Path path;
@@ -55,7 +57,34 @@ public final class RootFolder {
 
     /** Where a path of the operator is kept. */
     public Path locate(Path inner) {
-        return path.resolve(ROOT.relativize(resolved(ROOT.resolve(inner).normalize())));
+        Path real = resolved(ROOT.resolve(inner).normalize());
+        // on Windows, its root is a drive
+        return path.resolve(
+                Objects.requireNonNull(real.getRoot()).relativize(real).toString());
+    }
+
+    /**
+     * A folder for {@code TMPDIR} with the volumes below {@code /tmp}. As in a restarted container, all else is gone. That needs
+     * symbolic links, which are a privilege on Windows; without them, all starts share one folder.
+     */
+    public Path temporaryFolder(Path parent) throws IOException {
+        if (mounts.containsKey(TMP)) {
+            return locate(TMP);
+        }
+        Path temporary = Files.createTempDirectory(parent, "tmp");
+        List<String> names = mounts().stream()
+                .filter(mount -> mount.startsWith(TMP))
+                .map(mount -> mount.getName(1).toString())
+                .distinct()
+                .toList();
+        try {
+            for (String name : names) {
+                Files.createSymbolicLink(temporary.resolve(name), locate(TMP.resolve(name)));
+            }
+            return temporary;
+        } catch (UnsupportedOperationException | FileSystemException noLinks) {
+            return locate(TMP);
+        }
     }
 
     /** Follows this machine's links as far as the path exists: {@code /var/run} is usually {@code /run}. */

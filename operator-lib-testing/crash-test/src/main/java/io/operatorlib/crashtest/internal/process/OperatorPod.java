@@ -20,6 +20,7 @@ import io.operatorlib.testing.cluster.kubelet.ContainerException;
 import io.operatorlib.testing.cluster.kubelet.Volume;
 import io.operatorlib.testing.cluster.kubelet.internal.ContainerInputs;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
@@ -49,7 +50,6 @@ public final class OperatorPod implements Closeable {
     public static final Path DEFAULT_CERTIFICATES = Path.of("/tmp/k8s-webhook-server/serving-certs");
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final Path TMP = Path.of("/tmp");
     private static final String ADDRESS = "127.0.0.1";
     private static final int HTTPS = 443;
 
@@ -101,7 +101,8 @@ public final class OperatorPod implements Closeable {
         var volumes = new JsonArray();
         operator.volumes().stream()
                 .filter(volume -> !volume.has("persistentVolumeClaim")
-                        && !operator.mountPaths(volume).contains(ACCOUNT.toString()))
+                        && !operator.mountPaths(volume)
+                                .contains(ACCOUNT.toString().replace(File.separatorChar, '/')))
                 .forEach(volumes::add);
         Json.object(simulated, "spec").add("volumes", volumes);
         name = Json.key(simulated).name();
@@ -190,7 +191,7 @@ public final class OperatorPod implements Closeable {
     private void mountVolumes() throws IOException {
         List<Volume> volumes = inputs == null ? List.of() : inputs.volumes();
         for (JsonObject mount : Json.objects(container, "volumeMounts")) {
-            Path path = Path.of("/", Json.text(mount, "mountPath")).normalize();
+            Path path = Path.of("/").resolve(Json.text(mount, "mountPath")).normalize();
             String part = Json.text(mount, "subPath");
             var files = new HashMap<String, Volume.FileContent>();
             for (Volume volume : volumes) {
@@ -255,7 +256,8 @@ public final class OperatorPod implements Closeable {
         if (!found.find() || (sandbox != null && found.group().startsWith("/"))) {
             return text;
         }
-        Path path = Path.of("/", Json.text(container, "workingDir"))
+        Path path = Path.of("/")
+                .resolve(Json.text(container, "workingDir"))
                 .resolve(found.group())
                 .normalize();
         if (root.mounts().stream().noneMatch(path::startsWith) || !Files.exists(root.locate(path))) {
@@ -264,19 +266,8 @@ public final class OperatorPod implements Closeable {
         return text.substring(0, found.start()) + (sandbox == null ? root.locate(path) : path);
     }
 
-    /** A folder for {@code TMPDIR} with the volumes below {@code /tmp}. As in a restarted container, all else is gone. */
     Path temporaryFolder(Path parent) throws IOException {
-        if (root.mounts().contains(TMP)) {
-            return root.locate(TMP);
-        }
-        Path temporary = Files.createTempDirectory(parent, "tmp");
-        for (Path mount : root.mounts()) {
-            if (mount.startsWith(TMP) && !Files.exists(temporary.resolve(mount.getName(1)))) {
-                Files.createSymbolicLink(
-                        temporary.resolve(mount.getName(1)), root.locate(TMP.resolve(mount.getName(1))));
-            }
-        }
-        return temporary;
+        return root.temporaryFolder(parent);
     }
 
     /** Connects to a port of the operator. */

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorProcess implements AutoCloseable {
     /** Programs need these to start, and none is a credential. */
     private static final Set<String> INHERITED = Set.of("PATH", "LANG", "LC_ALL", "TZ", "JAVA_HOME");
+
+    /** The same for Windows, in any case of letters. Without the first, a program cannot open a socket. */
+    private static final Set<String> INHERITED_ON_WINDOWS =
+            Set.of("SYSTEMROOT", "SYSTEMDRIVE", "WINDIR", "COMSPEC", "PATH", "PATHEXT");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(kubeconfig|port)}");
 
@@ -55,9 +60,7 @@ public final class OperatorProcess implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         Map<String, String> environment = builder.environment();
-        environment.keySet().retainAll(INHERITED);
-        environment.put("HOME", home.toString());
-        environment.put("TMPDIR", pod.temporaryFolder(home).toString());
+        isolate(environment, home, pod.temporaryFolder(home));
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
         environment.putAll(pod.variables());
         // the JVM takes the home folder from the password file, not from HOME
@@ -68,6 +71,22 @@ public final class OperatorProcess implements AutoCloseable {
         tree = new ProcessTree(builder.command(
                 pod.command(launch.command().stream().map(this::fill).toList(), environment)));
         starts++;
+    }
+
+    /** Removes the user's variables, and names the operator's own folders. */
+    static void isolate(Map<String, String> environment, Path home, Path temporary) {
+        boolean windows = home.getFileSystem().getSeparator().equals("\\");
+        environment
+                .keySet()
+                .removeIf(name -> !INHERITED.contains(name)
+                        && !(windows && INHERITED_ON_WINDOWS.contains(name.toUpperCase(Locale.ROOT))));
+        environment.put("HOME", home.toString());
+        environment.put("TMPDIR", temporary.toString());
+        if (windows) {
+            environment.put("USERPROFILE", home.toString());
+            environment.put("TEMP", temporary.toString());
+            environment.put("TMP", temporary.toString());
+        }
     }
 
     public synchronized int starts() {

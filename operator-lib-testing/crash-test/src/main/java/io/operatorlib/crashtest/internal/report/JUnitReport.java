@@ -3,6 +3,8 @@ package io.operatorlib.crashtest.internal.report;
 import io.operatorlib.crashtest.internal.search.Finding;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Objects;
 
 /** JUnit XML with one test case for each trial. Failures with the same cause share a class name. */
@@ -31,18 +33,20 @@ final class JUnitReport {
                 out.append(testCase(
                         "crash-test.wrong-state-" + number,
                         trial.name(),
+                        trial.took(),
                         element("failure", evidence.headline(), report.describe(trial, evidence))));
             }
         }
         for (Trial trial : results.trials()) {
             if (trial.verdict() != Trial.Verdict.FAILED) {
-                out.append(testCase("crash-test", trial.name(), remark(trial)));
+                out.append(testCase("crash-test", trial.name(), trial.took(), remark(trial)));
             }
         }
         if (unfinished > 0) {
             out.append(testCase(
                     "crash-test",
                     "remaining trials",
+                    Duration.ZERO,
                     element("error", results.interrupted() ? "interrupted" : "not tested", results.obstacle())));
         }
         return out.append("</testsuite>\n").toString();
@@ -57,9 +61,9 @@ final class JUnitReport {
         };
     }
 
-    private static String testCase(String group, String name, String content) {
-        return "  <testcase classname=\"%s\" name=\"%s\">%s</testcase>\n"
-                .formatted(group, Escape.markup(name), content);
+    private static String testCase(String group, String name, Duration took, String content) {
+        return "  <testcase classname=\"%s\" name=\"%s\" time=\"%s\">%s</testcase>\n"
+                .formatted(group, Escape.markup(name), BigDecimal.valueOf(took.toMillis(), 3), content);
     }
 
     private static String element(String tag, String message, String text) {

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,16 +27,29 @@ record Settings(JsonObject values, Path directory, Map<String, String> environme
     private static final Duration MAX_WAIT = Duration.ofHours(24);
 
     Path executable(String name) {
-        String search = map("env").getOrDefault("PATH", environment.getOrDefault("PATH", ""));
-        return Stream.of(name.contains("/") ? new String[] {""} : search.split(File.pathSeparator))
-                .map(folder -> directory.resolve(folder).resolve(name).toAbsolutePath())
+        String search = variable("PATH");
+        boolean isPath =
+                name.contains("/") || name.contains(directory.getFileSystem().getSeparator());
+        // Windows lists the endings of programs, and regards every file as executable. So the bare name comes last.
+        List<String> endings = List.of((variable("PATHEXT").toLowerCase(Locale.ROOT) + ";").split(";", -1));
+        return Stream.of(isPath ? new String[] {""} : search.split(File.pathSeparator))
+                .flatMap(folder -> endings.stream()
+                        .map(ending ->
+                                directory.resolve(folder).resolve(name + ending).toAbsolutePath()))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()
-                .orElseThrow(() -> new CannotTestException(
-                        "'" + name + "' is not an executable file" + (name.contains("/") ? "" : " on PATH")
+                .orElseThrow(() ->
+                        new CannotTestException("'" + name + "' is not an executable file" + (isPath ? "" : " on PATH")
                                 + (name.matches(".*\\.ya?ml")
                                         ? "; give a scenario file with --file"
                                         : name.contains(" ") ? "; give each argument separately" : "")));
+    }
+
+    /** Windows ignores the case of a variable's name, and usually has {@code Path}. */
+    private String variable(String name) {
+        var anyCase = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        anyCase.putAll(environment);
+        return map("env").getOrDefault(name, environment.getOrDefault(name, anyCase.getOrDefault(name, "")));
     }
 
     Duration duration(String key, Duration fallback) {

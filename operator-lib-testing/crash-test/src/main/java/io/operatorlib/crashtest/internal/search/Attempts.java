@@ -1,5 +1,6 @@
 package io.operatorlib.crashtest.internal.search;
 
+import com.google.common.base.Stopwatch;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
@@ -65,14 +66,17 @@ final class Attempts {
      */
     Optional<Trial> judge(int tries, Consumer<RunResult> passed, Consumer<String> progress, Runnable interrupted)
             throws InterruptedException {
+        var watch = Stopwatch.createStarted();
         try {
-            return Optional.of(search(tries, passed, progress));
+            return Optional.of(search(tries, passed, progress).withTime(watch.elapsed()));
         } catch (CancellationException e) {
             interrupted.run();
             return Optional.ofNullable(suspect)
-                    .map(any -> undecided(Verdict.UNCONFIRMED, "interrupted before it was confirmed"));
+                    .map(any -> undecided(Verdict.UNCONFIRMED, "interrupted before it was confirmed")
+                            .withTime(watch.elapsed()));
         } catch (CannotTestException e) {
-            return Optional.of(undecided(Verdict.ERROR, String.valueOf(e.getMessage())));
+            return Optional.of(
+                    undecided(Verdict.ERROR, String.valueOf(e.getMessage())).withTime(watch.elapsed()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.KnownFinding;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -17,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detail a remark for the user, or empty
  * @param evidence null if no run went wrong
+ * @param took the time of all its runs; zero for a finding of the runs without faults
  */
 public record Trial(
         List<Fault> faults,
         Verdict verdict,
         String detail,
-        @Nullable Evidence evidence) {
+        @Nullable Evidence evidence,
+        Duration took) {
+    Trial(List<Fault> faults, Verdict verdict, String detail, @Nullable Evidence evidence) {
+        this(faults, verdict, detail, evidence, Duration.ZERO);
+    }
 
     public enum Verdict {
         PASSED,
@@ -79,6 +85,10 @@ public record Trial(
 
     static Trial of(List<Fault> faults, Verdict verdict, String detail) {
         return new Trial(faults, verdict, detail, null);
+    }
+
+    Trial withTime(Duration time) {
+        return new Trial(faults, verdict, detail, evidence, time);
     }
 
     public String name() {

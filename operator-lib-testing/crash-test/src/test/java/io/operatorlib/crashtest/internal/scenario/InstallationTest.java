@@ -67,8 +67,9 @@ class InstallationTest {
 
     private Launch read(String manifest, String settings) throws IOException {
         Files.writeString(folder.resolve("m"), manifest);
-        return Launch.read(
-                new Settings(Json.parse("{command: ['/bin/sh'], network: host, " + settings + "}"), folder, Map.of()));
+        Files.writeString(folder.resolve("operator"), "").toFile().setExecutable(true);
+        return Launch.read(new Settings(
+                Json.parse("{command: ['./operator'], network: host, " + settings + "}"), folder, Map.of()));
     }
 
     @Test

@@ -3,7 +3,10 @@ package io.operatorlib.crashtest.internal.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.state.Glob;
 import io.operatorlib.testing.internal.state.Ignore;
@@ -20,6 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScenarioTest {
+    /** A program that every system has. */
+    private static final Path PROGRAM =
+            Path.of(ProcessHandle.current().info().command().orElseThrow());
+
     /** Every key of the first release. Later releases must read this file. */
     private static final String FILE = """
             command: [/bin/sh, "{kubeconfig}"]
@@ -51,7 +58,8 @@ class ScenarioTest {
     }
 
     private Scenario read(String text) throws IOException {
-        JsonElement settings = YamlFiles.read(Files.writeString(folder.resolve("test.yaml"), text))
+        JsonElement settings = YamlFiles.read(
+                        Files.writeString(folder.resolve("test.yaml"), text.replace("/bin/sh", "'" + PROGRAM + "'")))
                 .get(0);
         return new ScenarioReader(Json.object(settings), folder, Map.of()).read();
     }
@@ -62,7 +70,7 @@ class ScenarioTest {
                 folder.resolve("objects/a.yaml"),
                 Json.parse("{apiVersion: v1, kind: A, metadata: {name: a}, day: '2020-01-01'}")));
         Scenario scenario = read(FILE);
-        assertThat(scenario.launch().command()).containsExactly("/bin/sh", "{kubeconfig}");
+        assertThat(scenario.launch().command()).containsExactly(PROGRAM.toString(), "{kubeconfig}");
         assertThat(scenario.launch().environment()).isEqualTo(Map.of("DEBUG", "1"));
         assertThat(scenario.launch().directory()).isEqualTo(folder);
         assertThat(scenario.launch().installation().setup()).isEqualTo(manifests);
@@ -70,7 +78,7 @@ class ScenarioTest {
                 .extracting(Step::describe)
                 .containsExactly("apply objects/a.yaml", "delete objects");
         assertThat(scenario.steps()).extracting(Step::manifests).containsOnly(manifests);
-        assertThat(scenario.containers().programs()).isEqualTo(Map.of("shell:*", Path.of("/bin/sh")));
+        assertThat(scenario.containers().programs()).isEqualTo(Map.of("shell:*", PROGRAM));
         assertThat(scenario.faults()).containsExactly(FaultKind.CONFLICT);
         assertThat(List.of(scenario.pairs(), scenario.repeat(), scenario.parallel()))
                 .containsExactly(7, 5, 3);
@@ -161,5 +169,19 @@ class ScenarioTest {
         return random.ints(random.nextInt(7), 0, letters.length())
                 .mapToObj(at -> letters.substring(at, at + 1))
                 .collect(Collectors.joining());
+    }
+
+    @Test
+    void onWindowsAProgramIsFoundWithoutItsEnding() throws IOException {
+        try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
+            Path java = Files.createFile(
+                    Files.createDirectory(windows.getPath("C:\\bin")).resolve("java.exe"));
+            var settings = new Settings(
+                    new JsonObject(), windows.getPath("C:\\"), Map.of("Path", "bin", "PATHEXT", ".COM;.EXE"));
+
+            assertThat(List.of("java", "java.exe", "bin\\java"))
+                    .map(settings::executable)
+                    .containsOnly(java);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.crashtest.internal.report.Report;
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.RunPlan;
@@ -49,8 +50,9 @@ class SearchTest {
 
     private static Scenario scenario(int pairs, List<KnownFinding> known, FaultKind... kinds) {
         Duration minute = Duration.ofMinutes(1);
+        String java = ProcessHandle.current().info().command().orElseThrow();
         Scenario read = new ScenarioReader(
-                        Json.parse("{command: [sh], steps: [{apply: gadget-1.yaml}]}"),
+                        Json.parse("{command: [" + new JsonPrimitive(java) + "], steps: [{apply: gadget-1.yaml}]}"),
                         Checkout.file("operator-lib-testing/crash-test/examples/tiny"),
                         System.getenv())
                 .read();
@@ -312,6 +314,8 @@ class SearchTest {
                 .contains("wrote: gadgets.");
         assertThat(folder.resolve("report.html")).content().contains("<pre>Stuck</pre>", "<pre>Ready</pre>");
         assertThat(folder.resolve("junit.xml")).content().contains("<skipped").doesNotContain("<failure");
+        assertThat(folder.resolve("junit.xml")).content().containsPattern("<testcase [^>]* time=\"\\d+\\.\\d{3}\"");
+        assertThat(results.trials().get(0).took()).isPositive();
     }
 
     @Test

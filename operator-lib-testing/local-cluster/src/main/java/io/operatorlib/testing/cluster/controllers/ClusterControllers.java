@@ -14,14 +14,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The controllers of a cluster at work, all under one name. */
 public final class ClusterControllers {
     private final RunningOperator reconcilers;
     private final GarbageCollector collector;
     private final Scheduler.Task collecting;
+    private final @Nullable NamespaceEmptier emptier;
 
-    private ClusterControllers(RunningOperator reconcilers, GarbageCollector collector, Scheduler scheduler) {
+    private ClusterControllers(
+            RunningOperator reconcilers,
+            GarbageCollector collector,
+            @Nullable NamespaceEmptier emptier,
+            Scheduler scheduler) {
+        this.emptier = emptier;
         this.reconcilers = reconcilers;
         this.collector = collector;
         this.collecting = scheduler.fork("garbage-collector", collector::run);
@@ -41,7 +48,8 @@ public final class ClusterControllers {
 
     /** Starts all of them; returns at once. */
     public static ClusterControllers start(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
-        var namespaces = new Namespaces(new NamespaceEmptier(kubeApi, around.kinds()), around.caPem());
+        var emptier = new NamespaceEmptier(kubeApi, scheduler, around.kinds());
+        var namespaces = new Namespaces(emptier, around.caPem());
         var operator = Operator.named("kube-controller-manager")
                 .controller(namespaces.controller())
                 .controller(ReplicaSets.controller())
@@ -55,8 +63,9 @@ public final class ClusterControllers {
                 .controller(ServiceEndpoints.controller())
                 .controller(DisruptionBudgets.controller());
         return new ClusterControllers(
-                operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
+                operator.start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler)),
                 new GarbageCollector(kubeApi, scheduler, around.kinds()),
+                emptier,
                 scheduler);
     }
 
@@ -71,6 +80,7 @@ public final class ClusterControllers {
         return new ClusterControllers(
                 operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
                 new GarbageCollector(kubeApi, scheduler, around.kinds()),
+                null,
                 scheduler);
     }
 
@@ -107,6 +117,9 @@ public final class ClusterControllers {
 
     /** Stops all of them, in that time at the most. */
     public void stop(Duration atMost) throws InterruptedException {
+        if (emptier != null) {
+            emptier.stop();
+        }
         collector.stop();
         reconcilers.stop(atMost);
         collecting.join(atMost);

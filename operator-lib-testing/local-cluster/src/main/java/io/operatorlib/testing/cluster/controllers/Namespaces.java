@@ -13,7 +13,6 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,9 +23,6 @@ import java.util.Set;
 final class Namespaces {
     private static final String ACCOUNT = "default";
     private static final String ROOT_CA = "kube-root-ca.crt";
-
-    /** How often one looks whether a namespace is empty: what is in it goes in its own time. */
-    private static final Duration LOOK = Duration.ofMillis(300);
 
     private final NamespaceEmptier emptier;
     private final String caPem;
@@ -44,7 +40,10 @@ final class Namespaces {
         return Controller.of(kind)
                 .watches(V1ServiceAccount.class, account -> named(account, ACCOUNT))
                 .watches(V1ConfigMap.class, map -> named(map, ROOT_CA))
-                .handles(Empty.class, (action, seen, context) -> emptier.empty(action.namespace()))
+                .handles(
+                        Empty.class,
+                        (action, seen, context) ->
+                                emptier.start(action.namespace(), seen.meta().uid()))
                 .reconcile(this::reconcile);
     }
 
@@ -56,7 +55,7 @@ final class Namespaces {
     private Plan<V1NamespaceStatus> reconcile(Observed<V1NamespaceSpec, V1NamespaceStatus> seen) {
         Plan<V1NamespaceStatus> plan = Plan.withoutStatus();
         if (seen.deleting()) {
-            return plan.run(new Empty(seen.meta().name())).requeueAfter(LOOK);
+            return plan.run(new Empty(seen.meta().name()));
         }
         String namespace = seen.meta().name();
         if (seen.watched(V1ServiceAccount.class).isEmpty()) {

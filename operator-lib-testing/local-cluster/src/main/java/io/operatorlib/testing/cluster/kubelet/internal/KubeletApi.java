@@ -183,6 +183,9 @@ public final class KubeletApi {
             if (e.code() == 404 || e.code() == 409) {
                 return true; // gone, or another by now: either way there is nothing left to do
             }
+            if (e.causedBy("NamespaceTerminating")) {
+                return true; // it takes no new Events
+            }
             LOG.warn("a request was refused request={} problem={}", request, e.getMessage());
             return false;
         } catch (KubeApi.NoReplyException e) {

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.startup;
 
+import com.google.common.net.UrlEscapers;
 import io.operatorlib.conversion.ConversionServer;
 import java.io.File;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,6 +46,8 @@ public final class ClassArchive {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:-UsePerfData");
 
+    private static final String CLASS_PATH_JAR = "operator-class-path.jar";
+
     private ClassArchive() {}
 
     /**
@@ -68,7 +73,7 @@ public final class ClassArchive {
             throw new IllegalArgumentException(USAGE);
         }
         Path folder = Path.of(operands.get(0));
-        List<String> classPath = List.of("-cp", classPath(folder));
+        List<String> classPath = List.of("-cp", classPath(folder, File.pathSeparator));
         List<String> program = concat(classPath, List.of(operands.get(1)));
         List<Path> manifests =
                 operands.stream().skip(2).map(ClassArchive::manifest).toList();
@@ -88,7 +93,7 @@ public final class ClassArchive {
      * when it loads one from the archive while an agent or the flight recorder inspects classes.
      */
     private static void removeGeneratedSpecies(Path list) throws IOException {
-        Files.write(
+        writeLines(
                 list,
                 Files.readAllLines(list).stream()
                         .filter(line -> !line.startsWith("@lambda-form-invoker [SPECIES_RESOLVE]"))
@@ -110,22 +115,43 @@ public final class ClassArchive {
     }
 
     /** Relative, so that the folder can be moved. Sorted, because the JVM compares the order with that of the archive. */
-    private static String classPath(Path folder) throws IOException {
+    static String classPath(Path folder, String separator) throws IOException {
         Path lib = folder.resolve("lib");
         try (Stream<Path> files = Files.isDirectory(lib) ? Files.list(lib) : Stream.empty()) {
-            String jars = files.map(file -> "lib/" + file.getFileName())
-                    .filter(name -> name.endsWith(".jar"))
+            List<String> jars = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar") && !name.equals(CLASS_PATH_JAR))
                     .sorted()
-                    .collect(Collectors.joining(File.pathSeparator));
+                    .toList();
             if (jars.isEmpty()) {
                 throw new IllegalArgumentException("copy the operator's jar and its dependencies to " + lib + " first");
             }
-            return jars;
+            if (separator.equals(":")) {
+                return jars.stream().map(name -> "lib/" + name).collect(Collectors.joining(separator));
+            }
+            writeClassPathJar(lib, jars);
+            return "lib/" + CLASS_PATH_JAR;
         }
     }
 
+    /** No separator works both on Windows and in a Linux image. A jar that lists the others needs none. */
+    private static void writeClassPathJar(Path lib, List<String> jars) throws IOException {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes()
+                .putValue(
+                        "Class-Path",
+                        jars.stream()
+                                .map(UrlEscapers.urlPathSegmentEscaper()::escape)
+                                .collect(Collectors.joining(" ")));
+        new JarOutputStream(Files.newOutputStream(lib.resolve(CLASS_PATH_JAR)), manifest).close();
+    }
+
+    private static void writeLines(Path file, List<String> lines) throws IOException {
+        Files.writeString(file, String.join("\n", lines) + "\n");
+    }
+
     private static void write(Path file, List<String> arguments) throws IOException {
-        Files.write(
+        writeLines(
                 file,
                 concat(SHARED, arguments).stream().map(ClassArchive::quoted).toList());
     }

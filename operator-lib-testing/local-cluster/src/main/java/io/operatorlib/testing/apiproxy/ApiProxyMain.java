@@ -6,6 +6,7 @@ import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.apiserver.http.HttpsEndpoint;
 import io.operatorlib.testing.internal.RootLogLevel;
+import io.operatorlib.testing.internal.ShellWords;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -125,7 +126,8 @@ public final class ApiProxyMain {
         try (var proxy = before) {
             proxy.writeKubeconfig(settings.proxied());
             settings.pods().ifPresent(file -> HttpsEndpoint.write(file, proxy.kubeconfigOfPod()));
-            System.out.println("KUBECONFIG=" + settings.proxied().toAbsolutePath() + " leads through the proxy");
+            System.out.println("KUBECONFIG="
+                    + ShellWords.quote(settings.proxied().toAbsolutePath().toString()) + " leads through the proxy");
             injectFaults(proxy, settings, new RealScheduler(), System.out);
         }
     }

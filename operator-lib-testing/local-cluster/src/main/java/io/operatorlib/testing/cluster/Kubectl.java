@@ -41,7 +41,7 @@ public record Kubectl(Path program, Path kubeconfig, Path folder) {
         String assets = System.getenv().getOrDefault("KUBEBUILDER_ASSETS", "");
         return Stream.concat(Stream.of(assets), Stream.of(PATH.split(File.pathSeparator)))
                 .filter(place -> !place.isEmpty())
-                .map(place -> Path.of(place, "kubectl"))
+                .flatMap(place -> Stream.of(Path.of(place, "kubectl"), Path.of(place, "kubectl.exe")))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
@@ -66,7 +66,6 @@ public record Kubectl(Path program, Path kubeconfig, Path folder) {
             Path err = Files.createTempFile(folder, "err", "");
             var builder = new ProcessBuilder(command.stream().map(this::word).toList())
                     .directory(folder.toFile())
-                    .redirectInput(new File("/dev/null"))
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile());
             builder.environment().put("KUBECONFIG", kubeconfig.toString());
@@ -74,6 +73,7 @@ public record Kubectl(Path program, Path kubeconfig, Path folder) {
             builder.environment().put("PATH", program.getParent() + File.pathSeparator + PATH);
             Process process = builder.start();
             try {
+                process.getOutputStream().close();
                 if (!process.waitFor(LONGEST.toMillis(), TimeUnit.MILLISECONDS)) {
                     throw new IllegalStateException("no end after " + LONGEST + ": " + String.join(" ", command));
                 }

@@ -10,6 +10,7 @@ import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.network.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +40,11 @@ public final class LocalCluster implements AutoCloseable {
     private final ApiServerHttps https;
     private final LocalNode node;
 
-    private LocalCluster(LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler) {
+    private LocalCluster(
+            LocalClusterOptions options,
+            Optional<AddressPool.Range> pods,
+            Optional<ImageCatalog> fallback,
+            Scheduler scheduler) {
         this.options = options;
         this.server = ApiServer.create(scheduler);
         this.https = ApiServerHttps.start(
@@ -49,16 +54,23 @@ public final class LocalCluster implements AutoCloseable {
                         InetAddress.getLoopbackAddress(),
                         options.port(),
                         List.of("kubernetes.default.svc", "kubernetes.default.svc.cluster.local")));
-        https.writeKubeconfig(kubeconfig());
-        this.node = node(pods, scheduler);
+        this.node = node(pods, fallback, scheduler);
         node.runtime().serveAt(server);
+        try {
+            https.writeKubeconfig(kubeconfig()); // last, so that a failed start leaves none
+        } catch (RuntimeException e) {
+            node.close();
+            https.close();
+            throw e;
+        }
     }
 
-    private LocalNode node(Optional<AddressPool.Range> pods, Scheduler scheduler) {
+    private LocalNode node(Optional<AddressPool.Range> pods, Optional<ImageCatalog> fallback, Scheduler scheduler) {
         try {
             return LocalNode.start(
                     options,
                     pods,
+                    fallback,
                     scheduler,
                     new LocalNode.Clients(
                             server.as(new Caller("system:kube-controller-manager", List.of(Caller.MASTERS))),
@@ -78,7 +90,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
      */
     public static LocalCluster start(LocalClusterOptions options) {
-        return start(options, Optional.empty());
+        return start(options, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -89,16 +101,22 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
      */
     public static LocalCluster start(LocalClusterOptions options, AddressPool.Range pods) {
-        return start(options, Optional.of(pods));
+        return start(options, Optional.of(pods), Optional.empty());
     }
 
-    private static LocalCluster start(LocalClusterOptions options, Optional<AddressPool.Range> pods) {
+    /** Starts a cluster also on a machine without isolation, where it has other images and runs no process. */
+    static LocalCluster startWithFallback(LocalClusterOptions options, ImageCatalog fallback) {
+        return start(options, Optional.empty(), Optional.of(fallback));
+    }
+
+    private static LocalCluster start(
+            LocalClusterOptions options, Optional<AddressPool.Range> pods, Optional<ImageCatalog> fallback) {
         try {
             Files.createDirectories(options.folder());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make the cluster's folder " + options.folder(), e);
         }
-        return new LocalCluster(options, pods, new RealScheduler());
+        return new LocalCluster(options, pods, fallback, new RealScheduler());
     }
 
     /** The kinds whose objects the garbage collector watches. */

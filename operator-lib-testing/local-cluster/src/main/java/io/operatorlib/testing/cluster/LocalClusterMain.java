@@ -5,6 +5,7 @@ import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.internal.RootLogLevel;
+import io.operatorlib.testing.internal.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,6 +24,9 @@ import java.util.concurrent.CountDownLatch;
 /**
  * The local cluster as a program. It prints how kubectl reaches it, runs until Ctrl-C or SIGTERM, and
  * leaves neither a process nor a file behind. Besides the images in its arguments it has {@link Busybox}.
+ *
+ * <p>On a machine that cannot isolate pods, it says so and simulates that image. Containers of the programs in its
+ * arguments do not start there.
  */
 public final class LocalClusterMain {
     private static final String USAGE = """
@@ -54,23 +58,47 @@ public final class LocalClusterMain {
             return;
         }
         var ended = new CountDownLatch(1);
-        // an image of real programs needs namespaces, so add it only if it can be used
-        boolean simulated =
-                options.images().find("busybox").filter(LocalImage::isSimulated).isPresent();
-        var images = simulated ? options.images() : options.images().with(Busybox.in(images(options.folder())));
-        LocalCluster cluster = LocalCluster.start(options.images(images));
+        LocalCluster cluster;
+        try {
+            cluster = start(options);
+        } catch (IOException | RuntimeException e) {
+            deleteFiles(options.folder());
+            throw e;
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             cluster.close();
-            Folders.delete(images(options.folder()));
-            options.folder().toFile().delete(); // keeps a folder that has other files
+            deleteFiles(options.folder());
             ended.countDown();
         }));
+        cluster.node()
+                .runtime()
+                .missingIsolation()
+                .ifPresent(reason -> out.println("Containers are simulated, because " + reason + "."));
         out.println("A local cluster is up. In other terminals:");
-        out.println("  export KUBECONFIG=" + cluster.kubeconfig());
+        out.println(
+                "  export KUBECONFIG=" + ShellWords.quote(cluster.kubeconfig().toString()));
         out.println("  kubectl get nodes");
         out.println("Ctrl-C ends it, with all that runs in it.");
         out.flush();
         ended.await();
+    }
+
+    private static LocalCluster start(LocalClusterOptions options) throws IOException {
+        ImageCatalog given = options.images();
+        // an image of real programs needs namespaces, so add it only if it can be used
+        if (given.find("busybox").filter(LocalImage::isSimulated).isPresent()) {
+            return LocalCluster.startWithFallback(options, given);
+        }
+        LocalImage busybox = Busybox.in(images(options.folder()));
+        return LocalCluster.startWithFallback(
+                options.images(given.with(busybox)), given.with(LocalImage.simulated(busybox.pattern())));
+    }
+
+    private static void deleteFiles(Path folder) {
+        Folders.delete(images(folder));
+        if (Files.isDirectory(folder)) {
+            folder.toFile().delete(); // keeps a folder that has other files
+        }
     }
 
     private static LocalClusterOptions options(List<String> arguments) throws IOException {

@@ -15,6 +15,7 @@ import io.operatorlib.testing.cluster.kubelet.KubeletSettings.ApiAccess;
 import io.operatorlib.testing.cluster.kubelet.Routes;
 import io.operatorlib.testing.cluster.process.Disks;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.process.ImageCatalog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +35,6 @@ public final class LocalNode implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private final LocalClusterOptions options;
-    private final LoopbackRange addresses;
     private final Disks disks;
     private final NodeRuntime runtime;
     private final Kubelet kubelet;
@@ -52,13 +52,20 @@ public final class LocalNode implements AutoCloseable {
     record Clients(KubeApi controllers, KubeApi kubelet, Optional<ApiAccess> pods, Supplier<List<KindRef>> kinds) {}
 
     private LocalNode(
-            LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Clients clients) {
+            LocalClusterOptions options,
+            Optional<AddressPool.Range> pods,
+            Optional<ImageCatalog> fallback,
+            Scheduler scheduler,
+            Clients clients) {
         this.options = options;
         this.disks = options.sizedVolumes() ? Disks.sized() : Disks.unlimited();
-        this.runtime = new NodeRuntime(options, disks, scheduler);
-        this.addresses = runtime.runsProcesses() || options.between().isPresent()
-                ? LoopbackRange.take()
-                : LoopbackRange.shared();
+        try {
+            this.runtime = new NodeRuntime(options, fallback, disks, scheduler);
+        } catch (RuntimeException e) {
+            disks.close();
+            throw e;
+        }
+        LoopbackRange addresses = runtime.addresses();
         new FirstObjects(clients.controllers()).create(LocalCluster.NODE, scheduler.now());
         this.controllers = ClusterControllers.start(
                 clients.controllers(),
@@ -83,10 +90,17 @@ public final class LocalNode implements AutoCloseable {
         this.kubeletTask = scheduler.fork("kubelet", this::runKubelet);
     }
 
-    /** @param pods the addresses of pods; empty for loopback addresses that are free */
+    /**
+     * @param pods the addresses of pods; empty for loopback addresses that are free
+     * @param fallback the images for a machine without isolation; empty to throw there
+     */
     static LocalNode start(
-            LocalClusterOptions options, Optional<AddressPool.Range> pods, Scheduler scheduler, Clients clients) {
-        return new LocalNode(options, pods, scheduler, clients);
+            LocalClusterOptions options,
+            Optional<AddressPool.Range> pods,
+            Optional<ImageCatalog> fallback,
+            Scheduler scheduler,
+            Clients clients) {
+        return new LocalNode(options, pods, fallback, scheduler, clients);
     }
 
     /**
@@ -108,6 +122,7 @@ public final class LocalNode implements AutoCloseable {
         KubeApi kubeApi = KubeApis.fromKubeconfig(kubeconfig);
         return new LocalNode(
                 options,
+                Optional.empty(),
                 Optional.empty(),
                 new RealScheduler(),
                 new Clients(kubeApi, kubeApi, Optional.empty(), () -> kinds));
@@ -159,7 +174,6 @@ public final class LocalNode implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         runtime.close();
-        addresses.close();
         disks.close();
         Folders.delete(volumes());
     }

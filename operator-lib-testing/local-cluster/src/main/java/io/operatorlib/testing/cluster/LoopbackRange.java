@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
+import io.operatorlib.testing.internal.NoIsolationException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,6 +40,7 @@ final class LoopbackRange implements AutoCloseable {
     /**
      * Takes the first free range.
      *
+     * @throws NoIsolationException if the machine does not have these addresses
      * @throws IllegalStateException if all are in use
      */
     static LoopbackRange take() {
@@ -55,6 +57,11 @@ final class LoopbackRange implements AutoCloseable {
             } catch (IOException e) {
                 throw new IllegalStateException("no socket to be had", e);
             }
+        }
+        try (var anyPort = new ServerSocket()) {
+            anyPort.bind(new InetSocketAddress("127." + FIRST + ".255.254", 0));
+        } catch (IOException notOurAddress) {
+            throw new NoIsolationException("its loopback interface does not have all addresses of 127.0.0.0/8");
         }
         throw new IllegalStateException("64 local clusters run on this machine, which is all that it has room for");
     }

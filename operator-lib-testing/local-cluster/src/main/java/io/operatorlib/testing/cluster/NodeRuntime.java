@@ -8,6 +8,7 @@ import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.PodConnections;
 import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerException;
 import io.operatorlib.testing.cluster.kubelet.ContainerRuntime;
 import io.operatorlib.testing.cluster.kubelet.HostEntry;
 import io.operatorlib.testing.cluster.kubelet.ProbeAction;
@@ -18,6 +19,7 @@ import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.cluster.process.PodLogs;
 import io.operatorlib.testing.cluster.process.PodProcesses;
 import io.operatorlib.testing.cluster.process.ProcessRuntime;
+import io.operatorlib.testing.internal.NoIsolationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -28,29 +30,60 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The container runtime of a {@link LocalNode}. It keeps a list of the simulated containers, and passes all others to a
  * {@link ProcessRuntime}. If all images are simulated there is none, so the machine needs no namespaces.
+ *
+ * <p><b>Guarantees.</b> An image of programs is never simulated. On a machine without isolation, either this runtime or
+ * each container of that image fails to start.
  */
 final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseable {
     private final ImageCatalog images;
     private final Scheduler scheduler;
     private final Optional<ProcessRuntime> processes;
+    private final LoopbackRange addresses;
+    private final @Nullable String missingIsolation;
+    private final SimulatedWebServers webServers = new SimulatedWebServers();
     private final Map<String, Running> simulated = new ConcurrentHashMap<>();
     private final SimulatedContainers control = new SimulatedContainers(this::endSimulated);
     private volatile ExitListener listener = (containerId, exit) -> {};
 
-    NodeRuntime(LocalClusterOptions options, Disks disks, Scheduler scheduler) {
-        this.images = options.images();
+    /** @param fallback the images for a machine without isolation; empty to throw there */
+    NodeRuntime(LocalClusterOptions options, Optional<ImageCatalog> fallback, Disks disks, Scheduler scheduler) {
+        Optional<ProcessRuntime> runtime = Optional.empty();
+        LoopbackRange range = LoopbackRange.shared();
+        String missing = null;
+        try {
+            if (!options.images().images().stream().allMatch(LocalImage::isSimulated)) {
+                runtime = Optional.of(new ProcessRuntime(options.folder(), options.images(), disks));
+            }
+            if (runtime.isPresent() || options.between().isPresent()) {
+                range = LoopbackRange.take();
+            }
+        } catch (NoIsolationException e) {
+            runtime.ifPresent(ProcessRuntime::close);
+            if (fallback.isEmpty()) {
+                throw e;
+            }
+            runtime = Optional.empty();
+            missing = e.getMessage();
+        }
+        this.images = missing == null ? options.images() : fallback.orElseThrow();
         this.scheduler = scheduler;
-        this.processes = images.images().stream().allMatch(LocalImage::isSimulated)
-                ? Optional.empty()
-                : Optional.of(new ProcessRuntime(options.folder(), images, disks));
+        this.processes = runtime;
+        this.addresses = range;
+        this.missingIsolation = missing;
     }
 
-    boolean runsProcesses() {
-        return processes.isPresent();
+    LoopbackRange addresses() {
+        return addresses;
+    }
+
+    /** Why the fallback is in use; empty if it is not. */
+    Optional<String> missingIsolation() {
+        return Optional.ofNullable(missingIsolation);
     }
 
     /** Serves logs, exec and port forwarding. A simulated container has an empty log. */
@@ -82,7 +115,9 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     @Override
     public Socket connect(JsonObject pod, int port) throws IOException {
-        return programs("simulated containers have no ports").connect(pod, port);
+        return webServers.runsIn(Json.uid(pod))
+                ? webServers.connect(Json.uid(pod), port)
+                : programs("simulated containers have no ports").connect(pod, port);
     }
 
     private PodProcesses programs(String errorIfNone) throws IOException {
@@ -91,7 +126,8 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     @Override
     public boolean hasPorts(JsonObject pod) {
-        return !containers(pod).allMatch(each -> simulates(Json.text(each, "image")));
+        return webServers.runsIn(Json.uid(pod))
+                || !containers(pod).allMatch(each -> simulates(Json.text(each, "image")));
     }
 
     private static Stream<JsonObject> containers(JsonObject pod) {
@@ -136,12 +172,16 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     @Override
     public void prepare(Sandbox sandbox) {
+        webServers.prepare(sandbox);
         processes.ifPresent(runtime -> runtime.prepare(sandbox));
     }
 
     @Override
     public void start(Container container) {
         if (simulates(container.image())) {
+            if (missingIsolation != null) {
+                webServers.start(container);
+            }
             simulated.put(
                     container.id(),
                     new Running(
@@ -151,7 +191,10 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
                             container.attempt(),
                             scheduler.now()));
         } else {
-            processes.orElseThrow().start(container);
+            processes
+                    .orElseThrow(() -> new ContainerException(
+                            "CreateContainerError", "the image runs a program, but " + missingIsolation))
+                    .start(container);
         }
     }
 
@@ -174,6 +217,7 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     private void endSimulated(String containerId, int code) {
         if (simulated.remove(containerId) != null) {
+            webServers.stop(containerId);
             listener.exited(containerId, new Exit(code, scheduler.now()));
         }
     }
@@ -192,11 +236,14 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     @Override
     public void remove(String podUid) {
+        webServers.remove(podUid);
         processes.ifPresent(runtime -> runtime.remove(podUid));
     }
 
     @Override
     public void close() {
+        webServers.close();
         processes.ifPresent(ProcessRuntime::close);
+        addresses.close();
     }
 }

@@ -85,15 +85,17 @@ final class Kubeconfig {
                 """.formatted(server, base64(caPem), user, credentials.stripTrailing(), user);
     }
 
-    /** Writes the file atomically, readable by its owner only. */
+    /** Writes the file atomically, readable by its owner only. Without POSIX permissions, it inherits those of its folder. */
     static void write(Path file, String text) {
         try {
             Path folder = file.toAbsolutePath().getParent();
-            Path draft = Files.createTempFile(
-                    folder,
-                    ".kubeconfig",
-                    "",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Path draft = file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                    ? Files.createTempFile(
+                            folder,
+                            ".kubeconfig",
+                            "",
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+                    : Files.createTempFile(folder, ".kubeconfig", "");
             Files.writeString(draft, text);
             Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

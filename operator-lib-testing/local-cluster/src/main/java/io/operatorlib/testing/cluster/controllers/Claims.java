@@ -16,6 +16,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +203,7 @@ final class Claims {
                                 .orElse("Delete"))
                         .storageClassName(storageClass.getMetadata().getName())
                         .hostPath(new V1HostPathVolumeSource()
-                                .path(folder.resolve(name).toString())
+                                .path(folder.resolve(name).toString().replace(File.separatorChar, '/'))
                                 .type("DirectoryOrCreate")));
     }
 }

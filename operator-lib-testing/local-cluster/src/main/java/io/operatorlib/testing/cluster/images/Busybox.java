@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster.images;
 
 import io.operatorlib.testing.cluster.process.LocalImage;
+import io.operatorlib.testing.internal.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -10,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The image {@code busybox}: the machine's own shell and small programs, and {@link Httpd} as {@code httpd}. It lets a
@@ -36,9 +38,11 @@ public final class Busybox {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1");
         Files.createDirectories(folder);
-        Path script = Files.writeString(
-                folder.resolve("httpd"), "#!/bin/sh\nexec " + String.join(" ", java.entrypoint()) + " \"$@\"\n");
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        String command = java.entrypoint().stream().map(ShellWords::quote).collect(Collectors.joining(" "));
+        Path script = Files.writeString(folder.resolve("httpd"), "#!/bin/sh\nexec " + command + " \"$@\"\n");
+        if (script.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
         Map<String, Path> files = new LinkedHashMap<>(java.files());
         files.put("/usr/local/bin/httpd", script);
         return new LocalImage(PATTERN, files, java.environment(), List.of("/bin/sh"), List.of());

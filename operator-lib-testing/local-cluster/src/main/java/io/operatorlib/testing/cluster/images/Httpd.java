@@ -1,12 +1,10 @@
 package io.operatorlib.testing.cluster.images;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.operatorlib.testing.internal.FileServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,83 +24,33 @@ public final class Httpd {
               -h FOLDER  to serve; the current one by default
             """;
 
-    private final Path root;
-    private final boolean verbose;
-
-    private Httpd(Path root, boolean verbose) {
-        this.root = root;
-        this.verbose = verbose;
-    }
+    private Httpd() {}
 
     /** Serves until the process is ended. */
     public static void main(String[] arguments) throws IOException {
-        int port = 80;
-        Path folder = Path.of("");
-        var words = List.of(arguments).iterator();
-        boolean verbose = false;
-        boolean foreground = false;
-        while (words.hasNext()) {
-            switch (words.next()) {
-                case "-f" -> foreground = true;
-                case "-v" -> verbose = true;
-                case "-p" -> port = Integer.parseInt(words.next());
-                case "-h" -> folder = Path.of(words.next());
-                default -> {
-                    System.err.print(USAGE);
-                    System.exit(1);
-                }
-            }
-        }
-        if (!foreground) {
+        var parsed = FileServer.Arguments.parse(List.of(arguments));
+        if (parsed.isEmpty()) {
             System.err.print(USAGE);
             System.exit(1);
         }
+        var given = parsed.orElseThrow();
+        Path folder = Path.of(given.folder());
+        // first, so that port forwarding works as soon as a probe has passed
+        start(folder, new InetSocketAddress("localhost", given.port()), given.verbose());
         // a pod's name leads to its address, by its own hosts file
-        start(folder, new InetSocketAddress(InetAddress.getLocalHost(), port), verbose);
-        start(folder, new InetSocketAddress("localhost", port), verbose);
+        start(folder, new InetSocketAddress(InetAddress.getLocalHost(), given.port()), given.verbose());
     }
 
     static HttpServer start(Path folder, InetSocketAddress address, boolean verbose) throws IOException {
-        var server = HttpServer.create(address, 0);
-        server.createContext("/", new Httpd(folder.toRealPath(), verbose)::serve);
-        server.start();
-        return server;
+        Path root = folder.toRealPath();
+        return FileServer.start(path -> read(root, path), address, verbose ? System.err::println : line -> {});
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String path = exchange.getRequestURI().getPath();
-            Optional<Path> file = file(path);
-            boolean read = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
-            int status = !read ? 501 : file.isPresent() ? 200 : 404;
-            byte[] body = status == 200 ? Files.readAllBytes(file.orElseThrow()) : page(status);
-            String type = status == 200 ? type(file.orElseThrow()) : "text/html";
-            exchange.getResponseHeaders().set("Content-Type", type);
-            boolean empty = exchange.getRequestMethod().equals("HEAD") || body.length == 0;
-            exchange.sendResponseHeaders(status, empty ? -1 : body.length);
-            if (!empty) {
-                exchange.getResponseBody().write(body);
-            }
-            if (verbose) {
-                System.err.println(exchange.getRemoteAddress() + ": url:" + path + " response:" + status);
-            }
-        }
-    }
-
-    private Optional<Path> file(String path) throws IOException {
-        Path desired = root.resolve(path.replaceFirst("^/+", "")).normalize();
-        Path file = Files.isDirectory(desired) ? desired.resolve("index.html") : desired;
+    private static Optional<byte[]> read(Path root, String path) throws IOException {
+        Path file = root.resolve(path).normalize();
         // the files of a ConfigMap may be links; they stay within their folder
-        return Files.isRegularFile(file) && file.toRealPath().startsWith(root) ? Optional.of(file) : Optional.empty();
-    }
-
-    private static byte[] page(int status) {
-        String text = status == 404 ? "404 Not Found" : "501 Not Implemented";
-        return ("<h1>" + text + "</h1>\n").getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String type(Path file) {
-        String type = URLConnection.guessContentTypeFromName(file.toString());
-        return type == null ? "application/octet-stream" : type;
+        return Files.isRegularFile(file) && file.toRealPath().startsWith(root)
+                ? Optional.of(Files.readAllBytes(file))
+                : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.operatorlib.testing.cluster.kubelet;
 
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.internal.neighbours.Marks;
+import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class ModelContainers<F> implements ContainerRuntime {
 
     /** Deletes a volume's content for good. */
     public void deleteVolume(String path) {
-        folders.keySet().removeIf(key -> key.startsWith("folder:" + path + "/"));
+        folders.keySet().removeIf(key -> key.startsWith("folder:" + path.replace(File.separatorChar, '/') + "/"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
+import io.operatorlib.testing.internal.NoIsolationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,7 @@ public final class Disks implements AutoCloseable {
     /** Tells whether this program may mount file systems. */
     public static boolean canBeSized() {
         try {
+            Isolation.tool("mount");
             Path folder = Files.createTempDirectory("mountable");
             boolean able = run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", folder.toString());
             if (able) {
@@ -70,7 +72,7 @@ public final class Disks implements AutoCloseable {
             }
             Files.delete(folder);
             return able;
-        } catch (IOException e) {
+        } catch (IOException | NoIsolationException e) {
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
+import io.operatorlib.testing.internal.NoIsolationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +28,12 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
     /**
      * Finds out what this machine offers.
      *
-     * @throws IllegalStateException with what is missing in its message
+     * @throws NoIsolationException with what is missing in its message
      */
     static Isolation find() {
+        if (!"Linux".equals(System.getProperty("os.name"))) {
+            throw new NoIsolationException("it does not run Linux (use WSL 2 or a development container)");
+        }
         Path setpriv = tool("setpriv");
         Path unshare = tool("unshare");
         Path nsenter = tool("nsenter");
@@ -38,17 +42,44 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
                 .map(root -> new Isolation(root, setpriv, unshare, nsenter, mount))
                 .filter(Isolation::works)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "pods cannot be isolated on this machine: it needs either root with the right to make mount and"
-                                + " PID namespaces (CAP_SYS_ADMIN), or a kernel that lets every user make a user"
-                                + " namespace (sysctl kernel.unprivileged_userns_clone=1, user.max_user_namespaces>0,"
-                                + " kernel.apparmor_restrict_unprivileged_userns=0)"));
+                .orElseThrow(() -> new NoIsolationException(findObstacle()));
+    }
+
+    /** tools/lib/system.sh gives the same advice before a build. */
+    private static String findObstacle() {
+        return advise("kernel.apparmor_restrict_unprivileged_userns", "1", "0")
+                .or(() -> advise("kernel.unprivileged_userns_clone", "0", "1"))
+                .or(() -> advise("user.max_user_namespaces", "0", "15000"))
+                .orElse(
+                        optionalTool("hostname").isEmpty()
+                                ? "the program hostname is missing"
+                                : "it allows neither CAP_SYS_ADMIN nor user namespaces (a container must be privileged)");
+    }
+
+    private static Optional<String> advise(String setting, String forbidding, String allowing) {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys", setting.replace('.', '/')))
+                            .contains(forbidding)
+                    ? Optional.of("user namespaces are restricted (sudo sysctl -w " + setting + "=" + allowing + ")")
+                    : Optional.empty();
+        } catch (IOException noSuchSetting) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * A line of shell that sets the host name, or fails. The program makes the system call, which a user namespace allows.
+     * Only root may write the file.
+     */
+    static String hostnameCommand(String name) {
+        return optionalTool("hostname")
+                .map(program -> program + " " + SetupScript.quoted(name))
+                .orElse("echo " + SetupScript.quoted(name) + " > /proc/sys/kernel/hostname");
     }
 
     static Path tool(String name) {
         return optionalTool(name)
-                .orElseThrow(() -> new IllegalStateException(
-                        "pods cannot be isolated on this machine: the program " + name + " (util-linux) is missing"));
+                .orElseThrow(() -> new NoIsolationException("the program " + name + " (util-linux) is missing"));
     }
 
     private static Optional<Path> optionalTool(String name) {
@@ -60,7 +91,8 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
 
     private boolean works() {
         var command = new ArrayList<>(enter());
-        command.addAll(List.of(mount.toString(), "-t", "tmpfs", "tmpfs", "/mnt"));
+        // AppArmor can grant a user namespace without capabilities, so the probe must use them
+        command.addAll(List.of("/bin/sh", "-c", mount + " -t tmpfs tmpfs /mnt && " + hostnameCommand("probe")));
         try {
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)

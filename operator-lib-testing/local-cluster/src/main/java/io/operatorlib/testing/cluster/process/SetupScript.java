@@ -76,7 +76,7 @@ record SetupScript(
         lines.add("PATH=/usr/sbin:/usr/bin:/sbin:/bin");
         // in a user namespace some mounts cannot be made read-only; there the user's own rights protect them
         lines.add("ro() { mount -o bind,ro \"$1\" \"$2\" 2>/dev/null || mount --rbind \"$1\" \"$2\"; }");
-        lines.add("echo " + quoted(hostname) + " > /proc/sys/kernel/hostname 2>/dev/null || true");
+        lines.add(Isolation.hostnameCommand(hostname));
     }
 
     private void skeleton(List<String> lines) {

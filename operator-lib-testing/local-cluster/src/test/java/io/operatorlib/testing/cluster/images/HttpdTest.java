@@ -12,16 +12,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class HttpdTest {
     private final HttpServer server;
+    private final Path place;
 
     HttpdTest(@TempDir Path place) throws IOException {
         Path folder = Files.createDirectory(place.resolve("www"));
         Files.writeString(folder.resolve("index.html"), "<h1>Hello</h1>");
         Files.writeString(place.resolve("secret"), "secret");
-        Files.createSymbolicLink(folder.resolve("link"), place.resolve("secret"));
+        this.place = place;
         server = Httpd.start(folder, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), false);
     }
 
@@ -44,6 +47,12 @@ class HttpdTest {
     void nothingOutsideTheFolderIsServed() throws IOException {
         assertThat(reply("GET /../secret HTTP/1.0")).startsWith("HTTP/1.1 404");
         assertThat(reply("GET /%2e%2e/secret HTTP/1.0")).startsWith("HTTP/1.1 404");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a symbolic link needs a privilege")
+    void aLinkOutOfTheFolderIsNotFollowed() throws IOException {
+        Files.createSymbolicLink(place.resolve("www/link"), place.resolve("secret"));
         assertThat(reply("GET /link HTTP/1.0")).startsWith("HTTP/1.1 404");
     }
 

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** A pod as it was read: a view of its JSON that is not changed. */
 public record Pod(JsonObject json) {
+    /** The length of a DNS label. */
+    private static final int MAX_HOSTNAME = 63;
 
     /** Kubernetes' default. */
     private static final long DEFAULT_GRACE_SECONDS = 30;
@@ -114,7 +116,9 @@ public record Pod(JsonObject json) {
 
     String hostname() {
         String own = Json.text(json, "spec", "hostname");
-        return own.isEmpty() ? name() : own;
+        String whole = own.isEmpty() ? name() : own;
+        // as a kubelet does: a pod's name may be longer than the kernel's limit for a host name
+        return whole.substring(0, Math.min(whole.length(), MAX_HOSTNAME)).replaceFirst("[-.]+$", "");
     }
 
     String subdomain() {

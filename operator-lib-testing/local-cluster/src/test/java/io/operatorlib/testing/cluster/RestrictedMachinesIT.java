@@ -1,0 +1,188 @@
+package io.operatorlib.testing.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.Checkout;
+import testsupport.OrdinaryUser;
+import testsupport.Prerequisites;
+import testsupport.Programs;
+
+/** The local cluster and the scripts that start it, without root or without isolation. */
+class RestrictedMachinesIT {
+    /** Each command takes seconds on an idle machine. */
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
+
+    private static final String JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData ";
+
+    /** The web server of the first tutorial, and a pod of a program. */
+    private static final String OBJECTS = """
+            ---
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: page}, data: {index.html: <h1>Hello</h1>}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8000}]}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: program}, spec: {containers: [{name: main, image: "mine:1"}]}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {
+              volumes: [{name: page, configMap: {name: page}}],
+              containers: [{name: httpd, image: "busybox:1.37", command: [httpd, -f, -p, "8000", -h, /www],
+                readinessProbe: {httpGet: {port: 8000}}, volumeMounts: [{name: page, mountPath: /www}]}]}}
+            """;
+
+    private final Path folder;
+
+    RestrictedMachinesIT(@TempDir Path folder) {
+        this.folder = folder;
+    }
+
+    @BeforeEach
+    void requireNamespaces() throws Exception {
+        String probe = run(List.of(), "PATH=$PATH:/usr/sbin; " + Restriction.NAMESPACES + " ip link set lo up");
+        Prerequisites.require(probe.equals("[0]"), "user namespaces and the program ip: " + probe);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutIsolationThePageIsServedAndAProgramIsNotReportedAsRunning(Restriction restriction) throws Exception {
+        Files.writeString(folder.resolve("objects.yaml"), OBJECTS);
+        addProgram("kubectl", "exec '" + Programs.kubectl() + "' \"$@\"");
+
+        String output = run(restriction.prefix(), JAVA + LocalClusterMain.class.getName() + """
+                 --folder "it's mine" --java-image 'mine:*=Main' > cluster.log &
+                cluster=$!
+                await() { until grep -qs "$1" "$2"; do kill -0 $!; sleep 0.1; done; }
+                await Ctrl-C cluster.log
+                eval "$(grep export cluster.log)"
+                kubectl wait --for=create serviceaccount/default
+                kubectl create --validate=false -f objects.yaml
+                kubectl wait --for=condition=Ready pod/web
+                kubectl port-forward service/web 8888:80 > forward.log &
+                await Forwarding forward.log
+                curl -sS --noproxy '*' http://127.0.0.1:8888/
+                kubectl wait --for=jsonpath='{..waiting.reason}'=CreateContainerError pod/program -o jsonpath='{..waiting.message}'
+                kill $cluster; wait $cluster || true
+                """);
+
+        assertThat(output)
+                .contains("<h1>Hello</h1>", "the image runs a program", restriction.advice)
+                .endsWith("[0]");
+        assertThat(Files.readAllLines(folder.resolve("cluster.log")))
+                .hasSize(5)
+                .first()
+                .asString()
+                .startsWith("Containers are simulated")
+                .contains(restriction.advice);
+        assertThat(folder.resolve("it's mine")).doesNotExist();
+    }
+
+    /** What a JUnit test with real programs does. */
+    static final class NeedsProcesses {
+        public static void main(String[] arguments) {
+            new ClusterTrial(Path.of("cluster")).close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_UTIL_LINUX", "ONE_LOOPBACK_ADDRESS"})
+    void aTestWithProgramsFailsAndLeavesNoKubeconfig(Restriction restriction) throws Exception {
+        assertThat(run(restriction.prefix(), JAVA + "'" + NeedsProcesses.class.getName() + "'"))
+                .contains(restriction.advice)
+                .endsWith("[1]");
+        assertThat(folder.resolve("cluster")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theScriptsNameTheRemedyBeforeTheyFetchOrBuild(Restriction restriction) throws Exception {
+        assertScriptsRefuse(restriction.prefix(), restriction.advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Darwin, needs Linux", "MINGW64_NT-10.0, WSL 2"})
+    void onOtherSystemsTheScriptsNameAWayToLinux(String system, String advice) throws Exception {
+        addProgram("uname", "echo " + system);
+        assertScriptsRefuse(List.of(), advice);
+    }
+
+    private void assertScriptsRefuse(List<String> prefix, String advice) throws Exception {
+        // without the scripts that fetch and build
+        Files.createDirectories(folder.resolve("tools/lib"));
+        Files.copy(Checkout.file("tools/lib/system.sh"), folder.resolve("tools/lib/system.sh"));
+        for (String script : List.of("quickstart", "local-cluster")) {
+            Files.copy(Checkout.file(script), folder.resolve(script));
+            assertThat(run(prefix, "./" + script))
+                    .contains(advice, ".devcontainer")
+                    .hasLineCount(4)
+                    .endsWith("[1]");
+        }
+    }
+
+    /** Prints the host name of a pod whose name is too long for one. */
+    static final class PrintsHostname {
+        public static void main(String[] arguments) {
+            String name = "a".repeat(62) + "-too-long";
+            try (var trial = new ClusterTrial(Path.of("my cluster"))) {
+                trial.create(V1Pod.class, """
+                        {metadata: {name: %s}, spec: {restartPolicy: Never,
+                          containers: [{name: main, image: shell, command: [sh, '-c', 'uname -n; echo end']}]}}""".formatted(name));
+                System.out.print(trial.awaitLog(name, "end\n"));
+            }
+        }
+    }
+
+    @Test
+    void aPodOfAnOrdinaryUserHasItsOwnHostname() throws Exception {
+        var user = new OrdinaryUser(folder);
+        var entries = new ArrayList<String>();
+        for (String name : System.getProperty("java.class.path").split(":")) {
+            Path entry = Path.of(name);
+            entries.add(user.share(Objects.requireNonNull(entry.getParent()), "lib/" + entries.size()) + "/"
+                    + entry.getFileName());
+        }
+        String command = JAVA + "-cp '" + String.join(":", entries) + "' '" + PrintsHostname.class.getName() + "'";
+
+        assertThat(run(user.handOver(), command)).endsWith("a".repeat(62) + "\nend\n[0]");
+    }
+
+    private void addProgram(String name, String script) throws IOException {
+        Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script).toFile().setExecutable(true);
+    }
+
+    /** The output of a script, and its exit code in brackets. */
+    private String run(List<String> prefix, String script) throws IOException, InterruptedException {
+        var command = new ArrayList<>(prefix);
+        command.addAll(List.of("sh", "-ec", script));
+        Path output = folder.resolve("output");
+        var builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("HOME", folder.toString());
+        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment()
+                .put("PATH", folder + ":" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+        Process process = builder.start();
+        try {
+            boolean ended = process.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+            return Files.readString(output) + "[" + (ended ? process.exitValue() : "no end") + "]";
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

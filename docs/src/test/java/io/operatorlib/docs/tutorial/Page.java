@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +50,14 @@ record Page(Path file, List<Action> actions) {
     record Write(String path, String text) implements Action {}
 
     static Page read(Path file) throws IOException {
+        return read(file, UnaryOperator.identity());
+    }
+
+    /** @param edit changes each line first */
+    static Page read(Path file, UnaryOperator<String> edit) throws IOException {
         var actions = new ArrayList<Action>();
         String before = "";
-        var lines = Files.readAllLines(file).listIterator();
+        var lines = Files.readAllLines(file).stream().map(edit).toList().listIterator();
         while (lines.hasNext()) {
             String line = lines.next();
             Matcher fence = FENCE.matcher(line);

@@ -22,7 +22,8 @@ record Printed(List<String> lines) {
     }
 
     private static String plain(String line) {
-        return line.replaceAll("\\b\\d\\d:\\d\\d:\\d\\d\\b", "<time>")
+        return line.replaceFirst("KUBECONFIG='(.* .*)'", "KUBECONFIG=$1")
+                .replaceAll("\\b\\d\\d:\\d\\d:\\d\\d\\b", "<time>")
                 .replaceAll("\\b\\d{1,3}(\\.\\d{1,3}){3}\\b", "<address>")
                 .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "<uid>")
                 .replaceAll("-[0-9a-f]{8,10}-[a-z0-9]{5}\\b", "-<generated>")

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +29,7 @@ final class Reader implements AutoCloseable {
 
     private final Path clone;
     private final Path logs;
+    private final List<String> prefix;
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, Terminal> terminals = new LinkedHashMap<>();
     private final Terminal terminal;
@@ -40,8 +42,10 @@ final class Reader implements AutoCloseable {
      * @param folder the working folder
      * @param clone the folder of the project
      * @param more more environment variables
+     * @param prefix the command that starts the shell of each terminal
      */
-    Reader(Path place, Path folder, Path clone, Map<String, String> more) throws IOException {
+    Reader(Path place, Path folder, Path clone, Map<String, String> more, List<String> prefix) throws IOException {
+        this.prefix = prefix;
         this.clone = clone;
         this.logs = Files.createDirectories(place.resolve("logs"));
         Path home = Files.createDirectories(place.resolve("home"));
@@ -61,7 +65,7 @@ final class Reader implements AutoCloseable {
     }
 
     private Terminal terminal(String name, Path folder) throws IOException {
-        return new Terminal(logs.resolve(name + "-" + opened++ + ".log"), folder, environment);
+        return new Terminal(logs.resolve(name + "-" + opened++ + ".log"), folder, environment, prefix);
     }
 
     void follow(Page page) throws IOException, InterruptedException {

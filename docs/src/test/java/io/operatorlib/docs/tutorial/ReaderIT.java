@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ class ReaderIT {
 
     private void read(String page) throws IOException, InterruptedException {
         Path file = Files.writeString(place.resolve("page.md"), page.replace("'''", "```"));
-        try (var reader = new Reader(place, place.resolve("work"), place, Map.of())) {
+        try (var reader = new Reader(place, place.resolve("work"), place, Map.of(), List.of())) {
             reader.follow(Page.read(file));
         }
     }

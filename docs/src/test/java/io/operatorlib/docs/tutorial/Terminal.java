@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,11 +29,13 @@ final class Terminal implements AutoCloseable {
     private final OutputStream keyboard;
     private int typed;
 
-    Terminal(Path log, Path folder, Map<String, String> environment) throws IOException {
+    Terminal(Path log, Path folder, Map<String, String> environment, List<String> prefix) throws IOException {
         this.log = log;
         Files.writeString(log, "");
+        var command = new ArrayList<>(prefix);
         // a session of its own, so that Ctrl-C reaches all of its processes
-        var builder = new ProcessBuilder("setsid", "bash", "--norc", "--noprofile")
+        command.addAll(List.of("env", "--default-signal=INT", "setsid", "bash", "--norc", "--noprofile"));
+        var builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,11 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
+import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
 
 /**
- * Runs all commands of the tutorials. The steps in a clone are skipped, because the build has installed the library into
+ * Runs all commands of the tutorials, as a user who is not root, in a folder with a space.
+ *
+ * <p>The steps in a clone are skipped, because the build has installed the library into
  * a Maven repository for these tests. With {@code -Doperatorlib.newcomer=true} they run, too, in a clone of the committed
  * state and with an empty Maven repository.
  */
@@ -31,26 +36,50 @@ class TutorialE2E {
     private static final String MAVEN_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
             + " -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow";
 
+    /** The test takes a free port instead, because builds run side by side. */
+    private static final String FORWARDED_PORT = "8888";
+
     @Test
     void yourFirstOperator(@TempDir Path place) throws Exception {
-        Path settings = Files.createDirectories(place.resolve("home/.m2")).resolve("settings.xml");
-        String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
+        var user = new OrdinaryUser(place);
+        Path clone = place.resolve("my clone");
+        Path work = Files.createDirectory(place.resolve("my projects"));
         if (NEWCOMER) {
-            Path clone = place.resolve("clone");
-            var git = List.of("git", "clone", "-q", Checkout.ROOT.toString(), clone.toString());
-            assertThat(new ProcessBuilder(git).inheritIO().start().waitFor()).isZero();
-            follow("getting-started/first-operator", place, place.resolve("work"), clone, Map.of("MAVEN_OPTS", maven));
-            return;
+            run("git", "clone", "-q", "--no-hardlinks", Checkout.ROOT.toString(), clone.toString());
+        } else {
+            installLibrary(user, place);
         }
-        // third-party libraries come from this machine's repository first
-        Files.copy(Path.of("target/samples/interpolated-settings.xml"), settings);
-        maven += " -Dmaven.repo.local=" + Path.of("target/repository").toAbsolutePath();
-        follow(
-                "getting-started/first-operator",
-                place,
-                place.resolve("work"),
-                Checkout.ROOT,
-                Map.of("MAVEN_OPTS", maven));
+        // Maven splits this variable at spaces, so the home has none
+        String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
+        follow("getting-started/first-operator", user, place, work, clone, Map.of("MAVEN_OPTS", maven));
+
+        assertThat(work.resolve("website-operator/.gitattributes")).content().contains("eol=lf");
+        assertThat(Files.getOwner(work.resolve("website-operator/target")).getName())
+                .isNotEqualTo("root");
+    }
+
+    /** Gives the user a Maven repository with the library. Third-party libraries come from this machine's repository first. */
+    private static void installLibrary(OrdinaryUser user, Path place) throws IOException, InterruptedException {
+        Path repository = place.resolve("my repository");
+        run(
+                "cp",
+                "-R",
+                "target/repository/io/operatorlib",
+                Files.createDirectories(repository.resolve("io")).toString());
+        Path machine = user.share(Path.of(System.getProperty("localRepository")), "machine");
+        Files.writeString(
+                Files.createDirectories(place.resolve("home/.m2")).resolve("settings.xml"),
+                Files.readString(Checkout.file("docs/samples/settings.xml"))
+                        .replace("@localRepositoryUrl@", machine.toUri().toString())
+                        .replace("<profiles>", "<localRepository>" + repository + "</localRepository><profiles>"));
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder(command)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Test
@@ -58,27 +87,33 @@ class TutorialE2E {
         Prerequisites.require(
                 Files.isDirectory(Checkout.file("etcd-operator/demo/target/lib")),
                 "the module etcd-quickstart, packaged");
-        Programs.etcd();
-        String cache = System.getenv()
-                .getOrDefault("OPERATORLIB_CACHE", System.getProperty("user.home") + "/.cache/operatorlib");
-        follow(
-                "etcd-operator/tutorial",
-                place,
-                Checkout.ROOT,
-                Checkout.ROOT,
-                Map.of("OPERATORLIB_BUILT", "yes", "OPERATORLIB_CACHE", cache));
+        var user = new OrdinaryUser(place);
+        Path clone = user.shareCheckout();
+        follow("etcd-operator/tutorial", user, place, clone, clone, user.shareEtcd(List.of(Programs.etcd())));
     }
 
-    private static void follow(String name, Path place, Path folder, Path clone, Map<String, String> machine)
+    private static void follow(
+            String name, OrdinaryUser user, Path place, Path folder, Path clone, Map<String, String> machine)
             throws Exception {
         Programs.onPath("mvn");
         var environment = new HashMap<>(machine);
-        environment.put("PATH", Programs.kubectl().getParent() + File.pathSeparator + System.getenv("PATH"));
-        var page = Page.read(Checkout.file("docs/" + name + ".md"));
-        try (var reader = new Reader(place, folder, clone, environment)) {
+        Path kubectl = user.share(Programs.kubernetes(), "kubernetes")
+                .resolve(Programs.kubectl().getFileName());
+        environment.put("PATH", kubectl.getParent() + File.pathSeparator + System.getenv("PATH"));
+        String port = freePort();
+        var page = Page.read(Checkout.file("docs/" + name + ".md"), line -> line.replace(FORWARDED_PORT, port));
+        Files.createDirectories(place.resolve("home"));
+        Files.createDirectories(place.resolve("logs"));
+        try (var reader = new Reader(place, folder, clone, environment, user.handOver())) {
             reader.follow(NEWCOMER ? page : page.withoutClone());
         } finally {
             keep(name, place.resolve("logs"));
+        }
+    }
+
+    private static String freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return String.valueOf(socket.getLocalPort());
         }
     }
 

@@ -5,6 +5,7 @@ import io.operatorlib.internal.Termination;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.internal.ShellWords;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +31,6 @@ public final class Quickstart {
     private final Path folder;
     private final boolean keep;
 
-    /** Skips the chapters after the installation, for tests of what follows the demo. */
-    private final boolean installOnly;
-
     private final Optional<AddressPool.Range> pods;
     private final Teller teller;
 
@@ -40,7 +38,6 @@ public final class Quickstart {
         this.programs = programs;
         this.folder = folder;
         this.keep = options.contains("--keep");
-        this.installOnly = options.contains("--install-only");
         this.pods = options.contains("--pods")
                 ? Optional.of(AddressPool.Range.parse(after("--pods", options)))
                 : Optional.empty();
@@ -123,11 +120,7 @@ public final class Quickstart {
         var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
         var demo = new Demo(admin, List.copyOf(programs.etcds().keySet()), programs.canRestore(), teller);
         String manifest = Files.readString(programs.operator().resolve("deploy/install.yaml"));
-        if (installOnly) {
-            demo.install(manifest);
-        } else {
-            demo.run(manifest);
-        }
+        demo.run(manifest);
         if (keep) {
             demo.leave();
             teller.chapter("The cluster stays up; Ctrl-C ends it");
@@ -144,7 +137,8 @@ public final class Quickstart {
 
     private void look(LocalCluster cluster) {
         teller.note("look at it from another terminal:");
-        teller.note("  export KUBECONFIG=" + cluster.kubeconfig());
+        teller.note(
+                "  export KUBECONFIG=" + ShellWords.quote(cluster.kubeconfig().toString()));
         teller.note("  kubectl get pods -w");
         teller.note("  kubectl get etcdclusters -w");
         teller.note("  kubectl describe etcdcluster db");

@@ -28,12 +28,6 @@ public final class BuildOutput {
                 .replace("replicas: 2", "replicas: " + replicas);
     }
 
-    /** The class path of {@code ./quickstart}. */
-    static String classPath() {
-        Path target = Checkout.file("etcd-operator/demo/target");
-        return target.resolve("classes") + ":" + target.resolve("lib") + "/*";
-    }
-
     public static Path file(String name) {
         return Checkout.ROOT.resolve(name);
     }

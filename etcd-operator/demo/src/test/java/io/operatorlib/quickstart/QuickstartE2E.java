@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -20,15 +20,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 
-/** The program behind {@code ./quickstart}, from its first line to its last process. */
+/** {@code ./quickstart} from its first line to its last process, for a user who is not root, in folders with a space. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900) // the demo takes forty seconds on an idle machine
 class QuickstartE2E {
     private static final String SIGINT = "130";
+
+    /** The longest wait for a line: the whole demo on a busy machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    /** The program itself gives up stopping after 20 seconds. */
+    private static final Duration EXIT = Duration.ofSeconds(60);
+
+    private static final Duration POLL = Duration.ofMillis(20);
 
     @Test
     void theDemoRunsToItsEndOnIpv6AndLeavesNothingBehind(@TempDir Path folder) throws Exception {
@@ -50,20 +57,20 @@ class QuickstartE2E {
             run.interrupt();
             assertThat(run.exitCode()).isEqualTo(SIGINT);
             assertThat(run.lines()).last().asString().contains("Ended early: everything was stopped");
-            assertThat(run.errorOutput()).isEmpty();
+            assertThat(run.errorOutput().lines())
+                    .as("only the script names its two versions of etcd")
+                    .hasSize(2)
+                    .allMatch(line -> line.startsWith("etcd 3."));
             run.assertNothingLeft();
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void withKeepTheClusterStaysUntilCtrlC(boolean installOnly, @TempDir Path folder) throws Exception {
-        try (var run = installOnly ? new Run(folder, "--keep", "--install-only") : new Run(folder, "--keep")) {
+    @Test
+    void withKeepTheClusterStaysUntilCtrlC(@TempDir Path folder) throws Exception {
+        try (var run = new Run(folder, "--keep")) {
             run.await("The cluster stays up");
-            if (!installOnly) {
-                run.assertNoWriteLost();
-            }
-            var kubeconfig = run.await("export KUBECONFIG=").replaceFirst(".*KUBECONFIG=", "");
+            run.assertNoWriteLost();
+            var kubeconfig = run.await("export KUBECONFIG=").replaceFirst(".*KUBECONFIG='(.*)'", "$1");
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(Path.of(kubeconfig)));
             assertThat(admin.healthyVoters("db")).hasSize(3);
             run.seeProcesses();
@@ -104,9 +111,9 @@ class QuickstartE2E {
         private final Path folder;
         private final Path errors;
         private final Process process;
-        private final BufferedReader out;
-        private final List<String> lines = new ArrayList<>();
+        private final Path output;
         private final Set<ProcessHandle> seen = new HashSet<>();
+        private int linesRead;
 
         Run(Path place, String... options) throws IOException {
             this(place, List.of(), options);
@@ -114,44 +121,49 @@ class QuickstartE2E {
 
         /** @param prefix the command that runs the program */
         Run(Path place, List<String> prefix, String... options) throws IOException {
-            folder = Files.createDirectory(place.resolve("tmp"));
+            folder = Files.createDirectory(place.resolve("my tmp"));
             errors = place.resolve("errors");
             var programs = BuildOutput.programs();
+            var user = new OrdinaryUser(place);
+            var builder = new ProcessBuilder().directory(user.shareCheckout().toFile());
+            builder.environment()
+                    .putAll(user.shareEtcd(
+                            List.of(programs.etcd(), programs.otherEtcds().get(0))));
+            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            builder.environment().put("HOME", place.toString());
+            builder.environment().put("TMPDIR", folder.toString());
             var command = new ArrayList<>(prefix);
-            command.addAll(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    // as ./quickstart has them
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-XX:+IgnoreUnrecognizedVMOptions",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-Djava.io.tmpdir=" + folder,
-                    "-cp",
-                    BuildOutput.classPath(),
-                    Quickstart.class.getName(),
-                    "--etcd",
-                    programs.etcd().toString(),
-                    "--operator",
-                    programs.operator().toString()));
-            programs.otherEtcds().forEach(folder -> command.addAll(List.of("--other-etcd", folder.toString())));
+            command.addAll(user.handOver());
+            command.add("./quickstart");
             command.addAll(List.of(options));
-            process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
-            out = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+            // into a file, because no deadline ends a read from a pipe
+            output = place.resolve("output");
+            process = builder.command(command)
+                    .redirectOutput(output.toFile())
+                    .redirectError(errors.toFile())
+                    .start();
         }
 
         /** Reads the output up to a line with this text. */
-        String await(String text) throws IOException {
-            for (String line = out.readLine(); line != null; line = out.readLine()) {
-                lines.add(line);
-                if (line.contains(text)) {
-                    return line;
+        String await(String text) throws IOException, InterruptedException {
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            boolean ended = false;
+            while (!ended && System.nanoTime() - deadline < 0) {
+                ended = process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                List<String> lines = lines();
+                while (linesRead < lines.size()) {
+                    String line = lines.get(linesRead++);
+                    if (line.contains(text)) {
+                        return line;
+                    }
                 }
             }
             throw new AssertionError(
-                    "ended before it printed: " + text + "\n" + String.join("\n", lines) + errorOutput());
+                    "it has not printed: " + text + "\n" + String.join("\n", lines()) + "\n" + errorOutput());
         }
 
-        void assertNoWriteLost() {
+        void assertNoWriteLost() throws IOException {
+            List<String> lines = lines();
             assertThat(lines).anyMatch(line -> line.contains("Upgrade under load: "));
             assertThat(lines)
                     .filteredOn(line -> line.contains("writes acknowledged"))
@@ -160,6 +172,7 @@ class QuickstartE2E {
         }
 
         void seeProcesses() {
+            assertThat(process.info().user()).isNotEqualTo(Optional.of("root"));
             process.descendants().forEach(seen::add);
             assertThat(seen).as("the operator and etcd run").hasSizeGreaterThan(2);
         }
@@ -169,15 +182,16 @@ class QuickstartE2E {
         }
 
         String exitCode() throws IOException, InterruptedException {
-            for (String line = out.readLine(); line != null; line = out.readLine()) {
-                lines.add(line);
-            }
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(EXIT.toSeconds(), TimeUnit.SECONDS))
+                    .as("it has ended, after %s", lines())
+                    .isTrue();
             return String.valueOf(process.exitValue());
         }
 
-        List<String> lines() {
-            return lines;
+        /** The lines that are complete. */
+        List<String> lines() throws IOException {
+            var text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
         }
 
         String errorOutput() throws IOException {
@@ -194,9 +208,8 @@ class QuickstartE2E {
         }
 
         @Override
-        public void close() throws IOException {
-            process.destroyForcibly();
-            out.close();
+        public void close() {
+            process.destroyForcibly().onExit().join();
         }
     }
 }

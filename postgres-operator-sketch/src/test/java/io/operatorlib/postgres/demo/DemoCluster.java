@@ -2,6 +2,7 @@ package io.operatorlib.postgres.demo;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.internal.ShellWords;
 import io.operatorlib.testing.network.TcpProxy;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
@@ -31,7 +32,8 @@ final class DemoCluster {
         try (var network = TcpProxy.start(seed);
                 var cluster = machine.cluster(folder, network, operator)) {
             teller.done("a local cluster is up", Duration.ofNanos(System.nanoTime() - begin));
-            teller.note("look at it from another terminal: export KUBECONFIG=" + cluster.kubeconfig());
+            teller.note("look at it from another terminal: export KUBECONFIG="
+                    + ShellWords.quote(cluster.kubeconfig().toString()));
             var admin = new PostgresAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             var demo = new Demo(machine, admin, teller);
             demo.install(Files.readString(machine.module().resolve("deploy/install.yaml")));

@@ -54,7 +54,7 @@ class TidinessTest {
         }
     }
 
-    private static List<String> lines(Path file) {
+    static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file);
         } catch (IOException e) {
@@ -66,12 +66,12 @@ class TidinessTest {
         return new SourceFile(String.join("\n", lines(file)));
     }
 
-    private static String name(Path path) {
+    static String name(Path path) {
         return Checkout.ROOT.relativize(path).toString().replace(File.separatorChar, '/');
     }
 
     /** The Java files below a folder, without build output and hidden folders. */
-    private static Stream<Path> checkedInJavaFiles(Path folder) {
+    static Stream<Path> checkedInJavaFiles(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.toList().stream().flatMap(entry -> {
                 String name = entry.getFileName().toString();

@@ -2,6 +2,7 @@ package io.operatorlib.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,9 @@ class ManualTest {
                 List.of("docs/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
             try (Stream<Path> all = Files.walk(Checkout.ROOT.resolve(folder))) {
                 for (Path file : all.filter(Files::isRegularFile)
-                        .filter(each -> !each.toString().contains("/target/"))
+                        .filter(each -> !each.toString()
+                                .replace(File.separatorChar, '/')
+                                .contains("/target/"))
                         .toList()) {
                     sources.add(generated(Files.readString(file)).lines().toList());
                 }

@@ -102,7 +102,7 @@ class PagesTest {
         for (Path page : files(".md")) {
             Path path = Checkout.file("docs").relativize(page);
             if (!path.startsWith("..") && path.getNameCount() == 2) {
-                assertThat(index).as("docs/README.md").contains("](" + path + ")");
+                assertThat(index).as("docs/README.md").contains("](" + path.getName(0) + "/" + path.getName(1) + ")");
             }
         }
     }

@@ -46,8 +46,7 @@ record Repository(Map<Path, String> pages, Map<Path, String> java, Map<Path, Str
         return new Repository(
                 texts(files.stream().filter(file -> ending(file).equals("md"))),
                 java,
-                texts(files.stream()
-                        .filter(file -> TEXTS.contains(ending(file)) || Files.isExecutable(ROOT.resolve(file)))));
+                texts(files.stream().filter(file -> TEXTS.contains(ending(file)) || isScript(file))));
     }
 
     /** All files but those that a build makes, relative to the root. */
@@ -84,6 +83,15 @@ record Repository(Map<Path, String> pages, Map<Path, String> java, Map<Path, Str
             }
         });
         return texts;
+    }
+
+    /** By its first line, because on Windows every file is executable. */
+    private static boolean isScript(Path file) {
+        try (var in = Files.newInputStream(ROOT.resolve(file))) {
+            return in.read() == '#' && in.read() == '!';
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
     }
 
     private static String ending(Path file) {

@@ -131,7 +131,7 @@ final class Recorded {
         List<String> text = new ArrayList<>(List.of(HEADER));
         text.addAll(next);
         try {
-            Files.write(file, text);
+            Files.writeString(file, String.join("\n", text) + "\n");
         } catch (IOException unwritable) {
             throw new UncheckedIOException("cannot write " + file, unwritable);
         }

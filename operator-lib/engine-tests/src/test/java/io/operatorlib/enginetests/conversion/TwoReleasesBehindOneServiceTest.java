@@ -36,12 +36,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A release that knows one version more than the other, side by side with it behind one Service. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
+@DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
 class TwoReleasesBehindOneServiceTest {
     private static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);

@@ -2,6 +2,7 @@ package io.operatorlib.enginetests.traps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,8 +67,8 @@ class TrapIndexTest {
         var tests = new TreeSet<String>();
         try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
             files.filter(file -> file.toString().matches(".*(Test|IT)[.]java")
-                            && !file.toString().contains("/target/")
-                            && file.toString().contains("src/test"))
+                            && !file.toString().replace(File.separatorChar, '/').contains("/target/")
+                            && file.toString().replace(File.separatorChar, '/').contains("src/test"))
                     .forEach(file -> addTests(tests, file));
         }
         return tests;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,14 +63,17 @@ class KubeconfigTest {
                 "certificate-authority: pki/ca.crt",
                 "client-certificate: ../a.crt, client-key: /abs/a.key, exec: {command: ./get-token, "
                         + "apiVersion: client.authentication.k8s.io/v1beta1}");
-        Path relative = Path.of("").toAbsolutePath().relativize(Files.writeString(folder.resolve("config"), text));
+        Path file = Files.writeString(folder.resolve("config"), text);
+        Path here = Path.of("").toAbsolutePath();
+        // on Windows, no relative path leads to another drive
+        Path relative = Objects.equals(here.getRoot(), file.getRoot()) ? here.relativize(file) : file;
         ClusterSettings settings = Kubeconfig.read(List.of(relative)).current();
 
         assertThat(settings.authorities().file())
                 .hasValueSatisfying(path -> assertThat(path.normalize()).isEqualTo(folder.resolve("pki/ca.crt")));
         assertThat(settings.user().certificate().file())
                 .hasValueSatisfying(path -> assertThat(path.normalize()).isEqualTo(folder.resolveSibling("a.crt")));
-        assertThat(settings.user().key().file()).contains(Path.of("/abs/a.key"));
+        assertThat(settings.user().key().file()).contains(folder.resolve("/abs/a.key"));
     }
 
     @Test

@@ -107,6 +107,9 @@ public final class FolderStore implements SnapshotStore {
 
     /** Makes new names in a folder survive a power failure. */
     public static void synchronize(Path folder) throws IOException {
+        if (folder.getFileSystem().getSeparator().equals("\\")) {
+            return; // Windows cannot open a folder
+        }
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }

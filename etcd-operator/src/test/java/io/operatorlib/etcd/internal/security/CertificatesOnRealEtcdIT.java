@@ -30,11 +30,14 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Loopback;
 
 /** Which certificates real etcd accepts where, with the flags and the Secrets that the operator makes. */
+@Execution(ExecutionMode.CONCURRENT)
 final class CertificatesOnRealEtcdIT {
     private static final Instant PAST = Instant.parse("2001-01-01T00:00:00Z");
 

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  * container's namespaces.
  *
  * <p>The root is a small file system in memory. It shows the machine's system folders and its {@code /etc}, both
- * read-only; hosts, resolv.conf, nsswitch.conf and hostname are the pod's own.
+ * read-only; hosts, resolv.conf, nsswitch.conf and hostname are the pod's own. The script starts few programs, because they are
+ * most of the cost of a container's start.
  *
  * @param sandbox the folder of this container, with its root and the file that marks the end of the setup
  * @param names the folder with the pod's hosts file
@@ -99,8 +100,8 @@ record SetupScript(
 
     private void etc(List<String> lines) {
         lines.add("ro /etc .host/etc; ro " + quoted(names.toString()) + " .host/names");
-        lines.add(
-                "for f in .host/etc/*; do ln -s \"/$f\" etc/; done; rm -f etc/hosts etc/hostname etc/resolv.conf etc/nsswitch.conf etc/mtab");
+        lines.add("set --; for f in .host/etc/*; do set -- \"$@\" \"/$f\"; done; ln -s \"$@\" etc/");
+        lines.add("rm -f etc/hosts etc/hostname etc/resolv.conf etc/nsswitch.conf etc/mtab");
         lines.add("ln -s /.host/names/hosts etc/hosts; echo " + quoted(hostname) + " > etc/hostname");
         lines.add("printf 'nameserver " + NO_SERVER + "\\noptions timeout:1 attempts:1\\n' > etc/resolv.conf");
         lines.add("printf 'passwd: files\\ngroup: files\\nhosts: files dns\\n' > etc/nsswitch.conf");
@@ -130,7 +131,7 @@ record SetupScript(
         lines.add(
                 Files.isDirectory(bind.source())
                         ? "mkdir -p " + target
-                        : "mkdir -p " + parent + "; [ -e " + target + " ] || : > " + target);
+                        : "[ -d " + parent + " ] || mkdir -p " + parent + "; [ -e " + target + " ] || : > " + target);
         lines.add((bind.readOnly() ? "ro " : "mount --bind ") + source + " " + target);
     }
 

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1EndpointSlice;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.ResourceKey;
@@ -62,6 +63,14 @@ class NamespaceDeletionIT {
                             .find(deployments, key)
                             .filter(web -> Json.number(0, web, "status", "readyReplicas") == 10),
                     () -> "the pods are ready");
+            trial.await(
+                    () -> trial.client
+                            .find(BuiltInKinds.of(V1EndpointSlice.class), new ResourceKey("shop", "web-local"))
+                            .filter(slice -> Json.objects(slice, "endpoints").stream()
+                                            .filter(endpoint -> Json.flag(endpoint, "conditions", "ready"))
+                                            .count()
+                                    == 10),
+                    () -> "the Service has all pods");
             log.start();
             logger.addAppender(log);
             logger.setLevel(Level.WARN);

@@ -15,6 +15,7 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,7 +87,10 @@ final class NamespaceEmptier {
             return true;
         }
         boolean empty = true;
-        for (KindRef kind : kinds.get()) {
+        var ordered = new ArrayList<>(kinds.get());
+        // Services first, or their endpoints would be written again for each pod that goes
+        ordered.sort(Comparator.comparing(kind -> !kind.plural().equals("services")));
+        for (KindRef kind : ordered) {
             if (kind.namespaced()) {
                 empty &= empty(kind, namespace);
             }

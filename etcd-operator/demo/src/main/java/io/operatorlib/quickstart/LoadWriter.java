@@ -32,6 +32,9 @@ public final class LoadWriter implements AutoCloseable {
     /** Between the writes of a paced writer. Without it, the writer and etcd keep a processor busy. */
     private static final Duration PAUSE = Duration.ofMillis(15);
 
+    /** A paced writer keeps its endpoints for so many successful writes: a list of the pods costs more than a write. */
+    private static final int WRITES_PER_LOOKUP = 10;
+
     private static final int PAGE = 10_000;
 
     private final String prefix;
@@ -155,9 +158,12 @@ public final class LoadWriter implements AutoCloseable {
         var tries = new TreeMap<String, Integer>();
         var acknowledgement = new CompletableFuture<PutResponse>();
         int turn = 0;
+        List<String> urls = List.of();
         for (long number = 0; !stopped; LockSupport.parkNanos(pause.toNanos())) {
             long asked = System.nanoTime();
-            var urls = endpoints.get();
+            if (urls.isEmpty() || !tries.isEmpty() || pause.isZero() || number % WRITES_PER_LOOKUP == 0) {
+                urls = endpoints.get();
+            }
             asking += System.nanoTime() - asked;
             if (urls.isEmpty()) {
                 continue;

@@ -11,6 +11,9 @@ public final class Await {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
+    /** A pause grows by the time of the last check, up to this: one with kubectl would keep a processor busy. */
+    private static final Duration BACKOFF = Duration.ofSeconds(1);
+
     private Await() {}
 
     public static void until(String what, BooleanSupplier reached) {
@@ -26,11 +29,11 @@ public final class Await {
     /** Tells whether the condition holds within a time; checks it at least once. */
     static boolean reached(Duration atMost, BooleanSupplier reached) {
         long end = System.nanoTime() + atMost.toNanos();
-        while (!reached.getAsBoolean()) {
+        for (long began = System.nanoTime(); !reached.getAsBoolean(); began = System.nanoTime()) {
             if (System.nanoTime() - end > 0) {
                 return false;
             }
-            pause(POLL);
+            pause(POLL.plusNanos(Math.min(System.nanoTime() - began, BACKOFF.toNanos())));
         }
         return true;
     }

@@ -35,7 +35,7 @@ class QuickstartE2E {
     /** The program itself gives up stopping after 20 seconds. */
     private static final Duration EXIT = Duration.ofSeconds(60);
 
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     @Test
     void theDemoRunsToItsEndOnIpv6AndLeavesNothingBehind(@TempDir Path folder) throws Exception {

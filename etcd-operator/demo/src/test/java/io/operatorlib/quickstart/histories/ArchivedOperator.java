@@ -89,6 +89,8 @@ public final class ArchivedOperator {
                 JAVA + "/bin/java",
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow",
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:pagesize=off",
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",

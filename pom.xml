@@ -95,6 +95,9 @@
 
     <!-- Huge pages save a tenth of the processor time in a virtual machine. Where there are none, Java ignores the option. -->
     <test.memory>-XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=256m</test.memory>
+    <!-- what tests print goes to target/surefire-reports/*-output.txt -->
+    <test.quiet>true</test.quiet>
+    <test.excluded>large-only</test.excluded>
     <!-- for each test without a @Timeout: see testsupport.Deadlines -->
     <operatorlib.tests.deadlineSeconds>600</operatorlib.tests.deadlineSeconds>
 
@@ -210,6 +213,8 @@
               <operatorlib.tests.lock>shared</operatorlib.tests.lock>
               <operatorlib.tests.deadlineSeconds>${operatorlib.tests.deadlineSeconds}</operatorlib.tests.deadlineSeconds>
             </systemPropertyVariables>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
             <argLine>@{argLine} ${unsafe.allowed} ${test.memory} -Xms768m -XX:+UseParallelGC ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
@@ -309,6 +314,20 @@
   </build>
 
   <profiles>
+    <!-- Tests that -Dtest selects print to the console, and run even if they are @LargeOnly. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.quiet>false</test.quiet>
+        <test.excluded/>
+      </properties>
+    </profile>
+
     <!-- Adds the classes named *IT: tests with real etcd, PostgreSQL, S3, kube-apiserver and other programs. -->
     <profile>
       <id>integration</id>
@@ -367,6 +386,9 @@
     <!-- Of the classes named *Test, runs only those that take a sample of seeds or crash points, with the large sample. -->
     <profile>
       <id>large</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -379,29 +401,6 @@
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>
                 </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- What tests print goes to target/surefire-reports/*-output.txt, unless -Dtest selects some of them. -->
-    <profile>
-      <id>quiet-tests</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <redirectTestOutputToFile>true</redirectTestOutputToFile>
               </configuration>
             </plugin>
           </plugins>
@@ -537,6 +536,7 @@
     <profile>
       <id>nightly</id>
       <properties>
+        <test.excluded/>
         <operatorlib.tests.deadlineSeconds>86400</operatorlib.tests.deadlineSeconds>
         <test.jit.level>4</test.jit.level>
         <test.jit.simulations>-XX:TieredStopAtLevel=4</test.jit.simulations>
@@ -571,8 +571,12 @@
                   <operatorlib.elector.seeds>10000</operatorlib.elector.seeds>
                   <operatorlib.seeds.engine>10000</operatorlib.seeds.engine>
                   <operatorlib.seeds.informer>10000</operatorlib.seeds.informer>
+                  <operatorlib.seeds.references>100</operatorlib.seeds.references>
+                  <operatorlib.shards.seeds>60</operatorlib.shards.seeds>
+                  <operatorlib.plans.sequences>600</operatorlib.plans.sequences>
                   <operatorlib.expiry.seeds>10000</operatorlib.expiry.seeds>
                   <operatorlib.sim.every>1</operatorlib.sim.every>
+                  <operatorlib.guidelines.every>12</operatorlib.guidelines.every>
                   <operatorlib.sim.seeds>20</operatorlib.sim.seeds>
                   <operatorlib.chaos.seeds>1000</operatorlib.chaos.seeds>
                   <operatorlib.chaos.seeds.etcd>10000</operatorlib.chaos.seeds.etcd>
@@ -636,7 +640,6 @@
                 <palantirJavaFormat>
                   <version>${palantir-format.version}</version>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

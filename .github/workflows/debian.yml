@@ -55,6 +55,8 @@ jobs:
       - run: tools/prepare-debian "$JDK_25"
         env:
           JDK_25: ${{ steps.jdk25.outputs.path }}
+      # the tests run the quickstart and the tutorials without root
+      - run: sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -94,4 +96,5 @@ jobs:
           path: |
             **/target/*-reports/
             **/target/chaos/
+            target/ci/
           if-no-files-found: ignore

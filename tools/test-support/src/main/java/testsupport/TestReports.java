@@ -33,7 +33,8 @@ public final class TestReports {
 
     private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?(abstract class|interface) ");
     private static final Pattern USES_SAMPLES =
-            Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(");
+            Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(|(?m)^ *@(Sampled|LargeOnly)$");
+    private static final Pattern LARGE_ONLY_CLASS = Pattern.compile("(?m)^@LargeOnly$");
 
     private static final int SLOWEST = 20;
 
@@ -122,7 +123,9 @@ public final class TestReports {
         }
         if (inTier) {
             Part part = findPart(module, name);
-            checkReport(module, name, part);
+            if (!LARGE_ONLY_CLASS.matcher(text).find()) {
+                checkReport(module, name, part);
+            }
             if (USES_SAMPLES.matcher(text).find()) {
                 if (part == Part.VERIFY) {
                     checkReport(module, name, Part.SIMULATIONS);
@@ -139,7 +142,8 @@ public final class TestReports {
 
     private static boolean runs(Path file, String name) {
         return Files.isExecutable(file)
-                && !file.toString().contains("/target/")
+                && !file.getFileName().toString().contains(".") // on Windows every file is executable
+                && !file.toString().replace(File.separatorChar, '/').contains("/target/")
                 && (read(file).contains("-Dit.test=" + name.substring(name.lastIndexOf('.') + 1))
                         || (name.startsWith("io.operatorlib.quickstart.")
                                 && read(file).contains("-Dit.test=*Nightly")));

@@ -95,6 +95,13 @@ class TestReportsTest {
     }
 
     @Test
+    void aLargeOnlyClassMustRunWithTheLargeSamplesOnly() throws IOException {
+        source("OneTest", "@LargeOnly\nclass OneTest {}");
+
+        assertThat(problems()).containsExactly("p.OneTest with large samples (@Sampled) has not run");
+    }
+
+    @Test
     void anIntegrationTestMayNotTakeSamples() throws IOException {
         source("OneIT", "int seeds = Samples" + ".size(1, 10);");
         report("failsafe", "OneIT", PASSED);

@@ -16,7 +16,9 @@ import io.operatorlib.testing.chaos.Fault;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import testsupport.LargeOnly;
 
+@LargeOnly
 class PortalChaosTest {
     /** A sample of the crash points and of each neighbour's runs; {@code -Doperatorlib.sim.every=1} runs all. */
     private static final int EVERY = 8;

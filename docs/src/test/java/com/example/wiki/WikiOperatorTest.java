@@ -25,9 +25,7 @@ class WikiOperatorTest {
     @Test
     @Sampled
     void eachStepSurvivesCrashesAndLostReplies() {
-        var report = Samples.LARGE
-                ? CrashPoints.of("wiki", 1, WikiOperatorTest::live)
-                : CrashPoints.sample("wiki", 1, 7, WikiOperatorTest::live);
+        var report = CrashPoints.sample("wiki", 1, Samples.size(7, 1), WikiOperatorTest::live);
         System.out.println(report);
         report.orThrow();
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 
 /** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
@@ -93,7 +94,7 @@ class EtcdBackupTest {
     }
 
     @Test
-    @Sampled
+    @LargeOnly
     void aRestoredClusterHasTheDataOfTheSnapshotAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));

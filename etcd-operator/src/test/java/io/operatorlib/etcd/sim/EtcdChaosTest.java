@@ -7,14 +7,13 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
-import testsupport.Samples;
+import testsupport.LargeOnly;
 
 /**
  * Seeded fault injection with the operator, its shipped role, and the model of etcd: a sample of seeds, and
  * thousands with {@code -Pnightly}.
  */
-@Sampled
+@LargeOnly
 class EtcdChaosTest {
     /** Two observations of etcd. The longer scenarios would find slower periodic writes. */
     private static final Duration QUIET = Duration.ofSeconds(30);
@@ -91,9 +90,8 @@ class EtcdChaosTest {
         System.out.println(chaos.play(RestoreScenario.of(role).quietFor(QUIET)).line());
     }
 
-    /** One seed, or so many in the large sample. */
-    private static Chaos seeds(int large) {
-        return Chaos.of(Samples.size(Chaos.SEEDS, 1, large));
+    private static Chaos seeds(int count) {
+        return Chaos.of(Integer.getInteger(Chaos.SEEDS, count));
     }
 
     private static void play(Chaos chaos, ChaosScenario<TestCluster> scenario) {

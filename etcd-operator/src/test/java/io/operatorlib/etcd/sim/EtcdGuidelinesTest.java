@@ -6,7 +6,6 @@ import io.operatorlib.etcd.legacy.CoreOsManifests;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.Neighbour;
 import io.operatorlib.testing.chaos.OperatorContract;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
-import testsupport.Samples;
+import testsupport.LargeOnly;
 
 /** The etcd operator and the seven operator guidelines of CoreOS, and its neighbours. */
-@Sampled
+@LargeOnly
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "version 3.7.3";
 
@@ -26,20 +24,9 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected ChaosScenario<TestCluster> scenario() {
-        return sampled(
-                Neighbour.SECOND_RESOURCE,
-                EtcdScenarios.ofThree(role)
-                        .edit("size 4", cluster -> cluster.resize(4))
-                        .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.3")));
-    }
-
-    /** In the small sample a scenario has only one of its neighbours. */
-    private static ChaosScenario<TestCluster> sampled(Neighbour small, ChaosScenario<TestCluster> scenario) {
-        for (Neighbour other : Neighbour.values()) {
-            scenario =
-                    Samples.LARGE || other == small ? scenario : scenario.withoutNeighbour(other, "not in the sample");
-        }
-        return scenario;
+        return EtcdScenarios.ofThree(role)
+                .edit("size 4", cluster -> cluster.resize(4))
+                .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.3"));
     }
 
     /** Two replicas of the operator, and a cluster on volumes. */
@@ -65,8 +52,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Test
     void itGetsAlongWithItsNeighboursWithAStandbyVolumesBackupsAndRestores() {
-        for (var scenario :
-                Samples.everyNth(3, List.of(sampled(Neighbour.LAGGING_STANDBY, installed()), backedUp(), restored()))) {
+        for (var scenario : List.of(installed(), backedUp(), restored())) {
             var report = chaos().neighbours(scenario.quietFor(Duration.ofMinutes(1)));
             System.out.println(report.line());
             assertThat(report.seeds()).isPositive();
@@ -86,11 +72,10 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     /** The manifests that CoreOS documented, except those with types that the schema refuses. */
     @Override
     protected List<String> earlierManifests() {
-        var all = CoreOsManifests.all().stream()
+        return CoreOsManifests.all().stream()
                 .filter(CoreOsManifests.Manifest::typed)
                 .map(manifest -> manifest.named(manifest.name()).toString())
                 .toList();
-        return Samples.everyNth(3, all);
     }
 
     @Override
@@ -105,8 +90,8 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 4))
-                .every(Samples.size(72, 36))
-                .over(Duration.ofMinutes(Samples.size(5, 30)));
+        return Chaos.of(Integer.getInteger(Chaos.SEEDS, 4))
+                .every(Integer.getInteger("operatorlib.guidelines.every", 36))
+                .over(Duration.ofMinutes(30));
     }
 }

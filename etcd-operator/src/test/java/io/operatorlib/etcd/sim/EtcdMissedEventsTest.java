@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
@@ -21,7 +21,7 @@ import testsupport.Samples;
  * covers every event in every way, in all scenarios.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Sampled
+@LargeOnly
 class EtcdMissedEventsTest {
     private static final boolean ALL = Boolean.getBoolean("operatorlib.blind.whole");
 

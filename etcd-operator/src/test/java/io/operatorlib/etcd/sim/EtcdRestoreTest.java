@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 
 /**
@@ -146,7 +147,7 @@ class EtcdRestoreTest {
     }
 
     @Test
-    @Sampled
+    @LargeOnly
     void aClusterWithoutQuorumIsRecoveredFromItsSurvivorAtEachCrashPoint() {
         var runs = new CrashSample(17, 5).run("recovery", 1, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));

@@ -9,7 +9,7 @@ import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
 class EtcdUpgradeSnapshotTest {
@@ -58,7 +58,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
-    @Sampled
+    @LargeOnly
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
         var runs = CRASHES.run("snapshot before an upgrade", 1, sim -> {
             var cluster = running(sim, 1);

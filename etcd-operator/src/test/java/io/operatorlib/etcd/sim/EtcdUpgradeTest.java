@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -65,8 +66,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
         for (int millis = 0; millis <= 2_800; millis += 400) {
             try (var sim = Sim.seeded(1)) {
@@ -124,8 +125,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void anUpgradeWaitsForItsMembersOnlyAndAlwaysShowsItsProgress(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             for (int size : List.of(5, 3, 5, 3, 5, 3)) { // many actions that do not change the cluster version
@@ -147,8 +148,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void anOldPatchReleaseIsLeftByAllMembersBeforeTheNextMinorVersion(boolean persistent) {
         play(persistent, "3.5.16", cluster -> {
             cluster.version("3.6.16");
@@ -206,8 +207,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void anOptionReachesAllMembers(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("options", "{\"maxTxnOps\": 256}");
@@ -226,8 +227,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void anImageThatCannotBePulledCostsOneMemberUntilItIsCorrected(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("image", "\"nonexistent/etcd:v3.6.16\"");
@@ -239,8 +240,8 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void anImageWithAnotherReleaseReachesNoSecondMember(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.runtime().contains("mirror/etcd:v3.6.20", "3.6.11");

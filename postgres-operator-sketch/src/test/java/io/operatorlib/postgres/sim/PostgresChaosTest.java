@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /** The real operator and the real instances on the model of PostgreSQL, under their shipped roles, with seeded faults. */
-@Sampled
+@LargeOnly
 class PostgresChaosTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 

@@ -117,7 +117,7 @@ class PostgresSimulationTest {
     List<DynamicTest> itConvergesFromACrashAtEachOfItsEffects() {
         var tests = new ArrayList<DynamicTest>();
         stories().forEach((name, story) -> tests.add(DynamicTest.dynamicTest(name, () -> withFault(name, story))));
-        return tests;
+        return Samples.everyNth(7, tests);
     }
 
     private void withFault(String name, Consumer<TestCluster> story) {

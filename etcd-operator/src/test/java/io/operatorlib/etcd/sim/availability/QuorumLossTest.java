@@ -16,8 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
+import testsupport.LargeOnly;
 
 /** Members lose their data or their nodes, one or a majority at a time. */
+@LargeOnly
 class QuorumLossTest {
     private static final String RESTORES = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdrestores";
     private static final Duration A_WHILE = Duration.ofSeconds(20);

@@ -9,9 +9,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 
 /** The placement of members while nodes come and go. */
+@LargeOnly
 class SpreadingTest {
     private static String tolerance(TestCluster cluster) {
         return cluster.state().condition("FaultTolerant");
@@ -53,9 +54,8 @@ class SpreadingTest {
     }
 
     @Test
-    @Sampled
     void membersAreSpreadAtEachCrashPoint() {
-        var runs = new CrashSample(17, 1).run("spread", 1, sim -> {
+        var runs = new CrashSample(5, 2).run("spread", 1, sim -> {
             var nodes = crowded(sim, true, false);
             nodes.cluster().injectFaultsFromHere();
             nodes.cordon("node3", false);

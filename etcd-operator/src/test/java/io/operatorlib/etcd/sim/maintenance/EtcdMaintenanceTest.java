@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -81,7 +82,7 @@ class EtcdMaintenanceTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    @Sampled
+    @LargeOnly
     void aFaultAtAWriteChangesNothing(String name) {
         System.out.println(CRASHES.run(
                 name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));

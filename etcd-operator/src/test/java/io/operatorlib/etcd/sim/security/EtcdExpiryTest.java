@@ -48,7 +48,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
@@ -57,6 +57,7 @@ import testsupport.Samples;
  *
  * <p>{@code -Doperatorlib.sim.seeds=20} runs more seeds. {@code CertificateLifetimesTest} runs thousands, without Kubernetes.
  */
+@LargeOnly
 class EtcdExpiryTest {
     private static final int SEEDS = Samples.size("operatorlib.sim.seeds", 1, 2);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
@@ -69,7 +70,6 @@ class EtcdExpiryTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
     @Test
-    @Sampled
     void noConnectionFailsBecauseACertificateOrAnAuthorityHasEnded() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try (var sim = Sim.seeded(seed)) {

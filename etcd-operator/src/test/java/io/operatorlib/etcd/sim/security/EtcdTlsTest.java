@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -128,8 +129,8 @@ class EtcdTlsTest {
 
     /** Members with certificates from different authorities reach each other in plain text only. */
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
+    @LargeOnly
     void aClusterChangesFromIssuedCertificatesToNamedSecretsAndBack(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             var authority = Certificate.authority("ours", Instant.EPOCH, Duration.ofDays(36_500));

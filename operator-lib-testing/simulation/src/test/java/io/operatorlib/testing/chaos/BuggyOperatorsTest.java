@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 class BuggyOperatorsTest {
@@ -33,7 +33,7 @@ class BuggyOperatorsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @Sampled
+    @LargeOnly
     void everyBugIsFoundAndReducedToAFewStepsAndTheRepairedTwinPasses(BuggyOperator operator, @TempDir Path folder)
             throws Exception {
         long began = System.nanoTime();

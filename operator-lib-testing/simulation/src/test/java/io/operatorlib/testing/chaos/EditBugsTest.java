@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /** Operators with bugs that need no fault, only edits; and their repaired twins. */
-@Sampled
+@LargeOnly
 class EditBugsTest {
     private static final int SEEDS = 2;
     private static final int MOST_SEEDS = 60;

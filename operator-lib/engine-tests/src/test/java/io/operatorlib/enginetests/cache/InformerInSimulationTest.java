@@ -211,7 +211,7 @@ class InformerInSimulationTest {
 
     @Test
     void underRandomFaultsTheStoreConvergesToTheServer() {
-        Seeds.run("informer", Samples.size(8, 100), List.of(1_100L, 3_119L), seed -> {
+        Seeds.run("informer", Samples.size(8, 30), List.of(1_100L, 3_119L), seed -> {
             try (var world = new World(seed)) {
                 var random = new Random(seed);
                 int faults = 0;

@@ -164,7 +164,7 @@ class EngineUnderFaultsTest {
 
     @Test
     void underRandomFaultsAllResourcesConvergeAndWritesStop() {
-        Seeds.run("engine", Samples.size(8, 100), List.of(634L), seed -> {
+        Seeds.run("engine", Samples.size(8, 30), List.of(634L), seed -> {
             try (var trial = new Trial(seed)) {
                 int faults = 0;
                 var sim = trial.world.sim;

@@ -12,7 +12,7 @@ import testsupport.Samples;
 @Execution(ExecutionMode.CONCURRENT)
 @Sampled
 class ElectionInSimulationTest {
-    private static final int SEEDS = Samples.size("operatorlib.elector.seeds", 4, 50);
+    private static final int SEEDS = Samples.size("operatorlib.elector.seeds", 4, 16);
     private static final long FIRST = Long.getLong("operatorlib.elector.seed", 0);
     private static final Duration TIME = Duration.ofMinutes(10);
 

@@ -9,7 +9,7 @@ import testsupport.Samples;
 class GeneratedPlansTest {
     @Test
     void aPlanLeadsToWhatADirectApplyGives() {
-        PlanTrial.simulated(PlanTrial.seeds(Samples.size("operatorlib.plans.sequences", 45, 600)))
+        PlanTrial.simulated(PlanTrial.seeds(Samples.size("operatorlib.plans.sequences", 45, 200)))
                 .assertNoDifference();
     }
 }

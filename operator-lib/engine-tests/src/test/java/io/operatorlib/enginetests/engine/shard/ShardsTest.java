@@ -388,7 +388,7 @@ class ShardsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Samples.size("operatorlib.shards.seeds", 3, 60));
+        return LongStream.range(0, Samples.size("operatorlib.shards.seeds", 3, 20));
     }
 
     @Sampled

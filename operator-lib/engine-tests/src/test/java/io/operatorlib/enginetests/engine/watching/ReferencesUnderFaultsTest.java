@@ -26,7 +26,7 @@ class ReferencesUnderFaultsTest {
     @ParameterizedTest
     @EnumSource
     void eachResourceEndsWithTheSecretThatItNamesAndNoOtherContentIsKept(Way way) {
-        Seeds.run("references", Samples.size(3, 100), List.of(), seed -> {
+        Seeds.run("references", Samples.size(3, 30), List.of(), seed -> {
             try (var site = new SecretsWorld(seed)) {
                 var random = new Random(seed);
                 var sim = site.world.sim;

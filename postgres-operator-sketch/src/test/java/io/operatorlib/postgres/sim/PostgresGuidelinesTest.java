@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import testsupport.LargeOnly;
 
-/** The PostgreSQL operator, as it is installed with two replicas, under the operator guidelines and beside its neighbours.
- * A simulated minute of its instances takes half a second, which is too long for the unit tests.
- */
-class PostgresGuidelinesIT extends OperatorContract<TestCluster> {
+/** The PostgreSQL operator, as it is installed with two replicas, under the operator guidelines and beside its neighbours. */
+@LargeOnly
+class PostgresGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "image 15.9";
 
     /** The longest time without a primary that counts as serving. */

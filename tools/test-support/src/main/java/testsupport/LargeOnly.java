@@ -1,0 +1,19 @@
+package testsupport;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks simulations that are too long for {@code mvn verify}. CI runs them once, with the large {@link Samples}. They also run
+ * when {@code -Dtest} selects them.
+ */
+@Sampled
+@Tag("large-only")
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface LargeOnly {}

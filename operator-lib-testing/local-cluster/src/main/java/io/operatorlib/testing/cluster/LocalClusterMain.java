@@ -1,7 +1,6 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.cluster.images.Busybox;
-import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.internal.RootLogLevel;
@@ -57,17 +56,25 @@ public final class LocalClusterMain {
             System.exit(2);
             return;
         }
+        ClusterFolder folder;
+        try {
+            folder = ClusterFolder.lock(options.folder());
+        } catch (IllegalStateException e) {
+            System.err.println(e.getMessage());
+            System.exit(1);
+            return;
+        }
         var ended = new CountDownLatch(1);
         LocalCluster cluster;
         try {
-            cluster = start(options);
+            cluster = start(options, folder);
         } catch (IOException | RuntimeException e) {
-            deleteFiles(options.folder());
+            folder.close();
             throw e;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             cluster.close();
-            deleteFiles(options.folder());
+            folder.close();
             ended.countDown();
         }));
         cluster.node()
@@ -83,22 +90,15 @@ public final class LocalClusterMain {
         ended.await();
     }
 
-    private static LocalCluster start(LocalClusterOptions options) throws IOException {
+    private static LocalCluster start(LocalClusterOptions options, ClusterFolder folder) throws IOException {
         ImageCatalog given = options.images();
         // an image of real programs needs namespaces, so add it only if it can be used
         if (given.find("busybox").filter(LocalImage::isSimulated).isPresent()) {
             return LocalCluster.startWithFallback(options, given);
         }
-        LocalImage busybox = Busybox.in(images(options.folder()));
+        LocalImage busybox = Busybox.in(folder.images());
         return LocalCluster.startWithFallback(
                 options.images(given.with(busybox)), given.with(LocalImage.simulated(busybox.pattern())));
-    }
-
-    private static void deleteFiles(Path folder) {
-        Folders.delete(images(folder));
-        if (Files.isDirectory(folder)) {
-            folder.toFile().delete(); // keeps a folder that has other files
-        }
     }
 
     private static LocalClusterOptions options(List<String> arguments) throws IOException {
@@ -142,10 +142,6 @@ public final class LocalClusterMain {
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("--backoff " + value + ": two durations are like PT10S,PT5M", e);
         }
-    }
-
-    private static Path images(Path folder) {
-        return folder.resolve("images");
     }
 
     private static Path fresh() throws IOException {

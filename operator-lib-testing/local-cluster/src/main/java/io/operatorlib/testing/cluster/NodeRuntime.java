@@ -75,6 +75,9 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
         this.processes = runtime;
         this.addresses = range;
         this.missingIsolation = missing;
+        if (missing != null) {
+            control.answerExec("*", "", "the container is simulated, because " + missing + "\n", 1);
+        }
     }
 
     LoopbackRange addresses() {

@@ -75,11 +75,17 @@ class RestrictedMachinesIT {
                 await Forwarding forward.log
                 curl -sS --noproxy '*' http://127.0.0.1:8888/
                 kubectl wait --for=jsonpath='{..waiting.reason}'=CreateContainerError pod/program -o jsonpath='{..waiting.message}'
+                kubectl exec web -- true || echo "exec has failed"
                 kill $cluster; wait $cluster || true
                 """);
 
         assertThat(output)
-                .contains("<h1>Hello</h1>", "the image runs a program", restriction.advice)
+                .contains(
+                        "<h1>Hello</h1>",
+                        "the image runs a program",
+                        "the container is simulated",
+                        "exec has failed",
+                        restriction.advice)
                 .endsWith("[0]");
         assertThat(Files.readAllLines(folder.resolve("cluster.log")))
                 .hasSize(5)

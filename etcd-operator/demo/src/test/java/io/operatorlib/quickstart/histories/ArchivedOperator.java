@@ -40,7 +40,9 @@ public final class ArchivedOperator {
     public static LocalClusterOptions options(LocalPrograms programs, Path folder) throws IOException {
         var options = programs.options(folder);
         var images = new ArrayList<>(List.of(IMAGE.get()));
-        images.addAll(options.images().images());
+        options.images().images().stream()
+                .filter(image -> !image.pattern().equals(IMAGE.get().pattern()))
+                .forEach(images::add);
         return options.images(new ImageCatalog(images));
     }
 

@@ -328,6 +328,32 @@
       </properties>
     </profile>
 
+    <!-- The replay command of an inherited test names no class. -->
+    <profile>
+      <id>sim-replay</id>
+      <activation>
+        <property>
+          <name>operatorlib.sim.replay</name>
+        </property>
+      </activation>
+      <properties>
+        <test.quiet>false</test.quiet>
+        <test.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <id>chaos-replay</id>
+      <activation>
+        <property>
+          <name>operatorlib.chaos.replay</name>
+        </property>
+      </activation>
+      <properties>
+        <test.quiet>false</test.quiet>
+        <test.excluded/>
+      </properties>
+    </profile>
+
     <!-- Adds the classes named *IT: tests with real etcd, PostgreSQL, S3, kube-apiserver and other programs. -->
     <profile>
       <id>integration</id>

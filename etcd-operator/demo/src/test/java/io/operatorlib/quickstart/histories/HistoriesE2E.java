@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(Installation.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Timeout(3600) // a failed history is played a dozen times more
 final class HistoriesE2E {
     private static final String PROPERTY = "operatorlib.histories";
     private static final AtomicInteger NAMESPACES = new AtomicInteger();

@@ -38,6 +38,9 @@ public final class TestReports {
 
     private static final int SLOWEST = 20;
 
+    /** A message can contain a whole page, which would bury the other failures. The log has all of it. */
+    private static final int LONGEST_REASON = 2_000;
+
     /** The parts of {@code .ci/run} that run tests. */
     enum Part {
         VERIFY("surefire", ""),
@@ -186,11 +189,12 @@ public final class TestReports {
         }
     }
 
-    /** A skipped test has its reason only in the first line of a stack trace. */
+    /** The beginning of the message. A skipped test has it only in the first line of a stack trace. */
     private static String reason(Element outcome) {
-        return outcome.hasAttribute("message")
-                ? outcome.getAttribute("message")
+        String message = outcome.hasAttribute("message")
+                ? outcome.getAttribute("message").strip().replaceAll("\\s+", " ")
                 : outcome.getTextContent().lines().findFirst().orElse("");
+        return message.substring(0, Math.min(message.length(), LONGEST_REASON));
     }
 
     private static Element parse(Path report) {

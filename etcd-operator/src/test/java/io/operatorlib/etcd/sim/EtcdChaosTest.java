@@ -22,71 +22,71 @@ class EtcdChaosTest {
 
     @Test
     void aResizedClusterRecoversFromAllFaults() {
-        var chaos = seeds(6).faults(6).edits(2).over(Duration.ofMinutes(22));
+        var chaos = seeds(16).faults(6).edits(2).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.resized(role));
     }
 
     @Test
     void aClusterOnVolumesRecoversFromAllFaults() {
-        var chaos = seeds(3).faults(8).edits(3).over(Duration.ofMinutes(22));
+        var chaos = seeds(8).faults(8).edits(3).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.onVolumes(role));
     }
 
     @Test
     void aClusterThatIsRepeatedlyRecreatedRecoversFromAllFaults() {
-        var chaos = seeds(2).faults(8).edits(4).over(Duration.ofMinutes(22));
+        var chaos = seeds(6).faults(8).edits(4).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.madeAgain(role));
     }
 
     @Test
     void aClusterWithTwoOperatorReplicasRecoversFromAllFaults() {
-        var chaos = seeds(2).faults(8).edits(2).over(Duration.ofMinutes(22));
+        var chaos = seeds(4).faults(8).edits(2).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.elected(role));
     }
 
     @Test
     void aClusterThatIsUpgradedAndChangedRecoversFromAllFaults() {
-        var chaos = seeds(2).faults(6).edits(5).over(Duration.ofMinutes(22));
+        var chaos = seeds(6).faults(6).edits(5).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.changed(role));
     }
 
     @Test
     void aClusterOnVolumesThatIsUpgradedAndChangedRecoversFromAllFaults() {
-        var chaos = seeds(2).faults(6).edits(5).over(Duration.ofMinutes(22));
+        var chaos = seeds(6).faults(6).edits(5).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.changedOnVolumes(role));
     }
 
     @Test
     void aClusterWithBackupsRecoversFromAllFaults() {
-        var chaos = seeds(2).faults(8).edits(3).over(Duration.ofMinutes(22));
+        var chaos = seeds(6).faults(8).edits(3).over(Duration.ofMinutes(22));
         play(chaos, BackupScenario.of(role));
     }
 
     /** All within one minute, so that most faults hit a rollout. */
     @Test
     void aRolloutRecoversFromFaults() {
-        var chaos = seeds(4).faults(4).edits(2).over(Duration.ofMinutes(1));
+        var chaos = seeds(12).faults(4).edits(2).over(Duration.ofMinutes(1));
         System.out.println(
                 chaos.play(EtcdScenarios.upgraded(role).quietFor(QUIET)).line());
     }
 
     @Test
     void aChangeOfTheStorageRecoversFromFaults() {
-        var chaos = seeds(3).faults(4).edits(3).over(Duration.ofMinutes(2));
+        var chaos = seeds(8).faults(4).edits(3).over(Duration.ofMinutes(2));
         System.out.println(chaos.play(EtcdScenarios.movedToOtherStorage(role).quietFor(QUIET))
                 .line());
     }
 
     @Test
     void theReplacementOfCorruptMembersRecoversFromFaults() {
-        var chaos = seeds(3).faults(5).edits(1).over(Duration.ofMinutes(2));
+        var chaos = seeds(8).faults(5).edits(1).over(Duration.ofMinutes(2));
         System.out.println(
                 chaos.play(EtcdScenarios.corrupted(role).quietFor(QUIET)).line());
     }
 
     @Test
     void aRestoreRecoversFromFaults() {
-        var chaos = seeds(3).faults(4).edits(1).over(Duration.ofMinutes(1));
+        var chaos = seeds(8).faults(4).edits(1).over(Duration.ofMinutes(1));
         System.out.println(chaos.play(RestoreScenario.of(role).quietFor(QUIET)).line());
     }
 

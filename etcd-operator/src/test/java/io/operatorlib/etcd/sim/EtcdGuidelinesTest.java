@@ -90,7 +90,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, 4))
+        return Chaos.of(Integer.getInteger(Chaos.SEEDS, 10))
                 .every(Integer.getInteger("operatorlib.guidelines.every", 36))
                 .over(Duration.ofMinutes(30));
     }

@@ -25,7 +25,7 @@ class PostgresChaosTest {
 
     @Test
     void underAnyFaultsThereIsOnePrimaryNoGuardedWriteIsLostAndTheClusterRecovers() {
-        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 2)).over(Duration.ofMinutes(2));
+        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 4)).over(Duration.ofMinutes(2));
         var report = chaos.play(scenario());
         System.out.println(report.line());
         assertThat(report.times()).isNotEmpty();

@@ -316,7 +316,8 @@ class EtcdMaintenanceTest {
                                 && !cluster.state()
                                         .condition("RequestsCompleted")
                                         .startsWith("False"));
-        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 4)).faults(4).edits(4).over(Duration.ofMinutes(2));
+        var chaos =
+                Chaos.of(Samples.size(Chaos.SEEDS, 1, 12)).faults(4).edits(4).over(Duration.ofMinutes(2));
         System.out.println(chaos.play(EtcdFaults.ofProcesses(scenario)
                         .fault(EtcdFaults.aPodAndItsData())
                         .quietFor(Duration.ofSeconds(30)))

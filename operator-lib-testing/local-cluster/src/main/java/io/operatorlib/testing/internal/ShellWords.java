@@ -6,6 +6,6 @@ public final class ShellWords {
 
     /** The text as one word, in quotes only if it needs them. */
     public static String quote(String text) {
-        return text.matches("[\\w/.:+,@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return text.matches("[\\w./:,@+-][\\w./:=,@+-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

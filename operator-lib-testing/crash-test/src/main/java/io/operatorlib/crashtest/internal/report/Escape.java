@@ -2,7 +2,7 @@ package io.operatorlib.crashtest.internal.report;
 
 import java.util.regex.Pattern;
 
-/** Keeps text from operators and manifests from being read as markup or as commands. */
+/** Keeps text from operators and manifests from being read as markup. */
 public final class Escape {
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
 
@@ -22,10 +22,5 @@ public final class Escape {
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");
-    }
-
-    /** One word of a POSIX shell. */
-    static String shell(String word) {
-        return word.matches("[\\w./:,@+-][\\w./:=,@+-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

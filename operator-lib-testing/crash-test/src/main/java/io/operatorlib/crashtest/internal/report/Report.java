@@ -11,6 +11,7 @@ import io.operatorlib.crashtest.internal.search.ResourceStatus;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.search.Trial.Verdict;
+import io.operatorlib.testing.internal.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ public record Report(Scenario scenario, Results results, List<String> invocation
     String replay(Trial trial) {
         var words = new ArrayList<>(invocation);
         words.addAll(1, List.of("--only", trial.name()));
-        return words.stream().map(Escape::shell).collect(Collectors.joining(" "));
+        return words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
     }
 
     String summary() {

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.operatorlib</groupId>
     <artifactId>operator-lib-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>etcd-operator</artifactId>
   <name>etcd-operator</name>
@@ -244,7 +244,7 @@
     <profile>
       <id>image</id>
       <properties>
-        <image.name>operatorlib.io/etcd-operator:${project.version}</image.name>
+        <image.name>localhost/etcd-operator:${project.version}</image.name>
         <!-- buildTar: an archive in target; build: pushed to the registry that the name says -->
         <image.goal>buildTar</image.goal>
         <image.architecture>amd64</image.architecture>

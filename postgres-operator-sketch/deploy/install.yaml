@@ -274,7 +274,7 @@ spec:
         runAsUser: 65532
       containers:
       - name: postgres-operator
-        image: "operatorlib.io/postgres-operator:0.1.0-SNAPSHOT"
+        image: "localhost/postgres-operator:0.2.0-SNAPSHOT"
         env:
         - name: POD_IP
           valueFrom:

@@ -1,4 +1,4 @@
-image: operatorlib.io/etcd-operator:0.1.0-SNAPSHOT
+image: localhost/etcd-operator:0.2.0-SNAPSHOT
 
 # names of Secrets with registry credentials, for example [{name: registry}]
 imagePullSecrets: []

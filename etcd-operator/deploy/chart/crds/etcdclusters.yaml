@@ -3,7 +3,7 @@ kind: CustomResourceDefinition
 metadata:
   name: etcdclusters.etcd.database.coreos.com
   annotations:
-    operatorlib.io/release: "0.1.0-SNAPSHOT"
+    operatorlib.io/release: "0.2.0-SNAPSHOT"
 spec:
   group: etcd.database.coreos.com
   names:

@@ -61,7 +61,7 @@ final class InstallManifestTest {
                   containers: [{name: etcd-operator, resources: {requests: {cpu: 250m}}}]
                 """).get(0));
         var shipped =
-                KubeYaml.read(Files.readString(INSTALL).replaceAll("operatorlib.io/etcd-operator:[-\\w.]+", "any"));
+                KubeYaml.read(Files.readString(INSTALL).replaceAll("localhost/etcd-operator:[-\\w.]+", "any"));
         try (var etcd = new JetcdEtcd()) {
             String generated = EtcdOperator.elected(etcd)
                     .installation(Installation.defaults().podTemplate(pod))

@@ -233,7 +233,7 @@ final class HelmChartIT {
         Files.writeString(folder.resolve("kustomization.yaml"), """
                 resources: [%s]
                 namespace: platform
-                images: [{name: operatorlib.io/etcd-operator, newName: mirror.example/etcd-operator}]
+                images: [{name: localhost/etcd-operator, newName: mirror.example/etcd-operator}]
                 """.formatted(
                         folder.toRealPath().relativize(DEPLOY.toRealPath())));
 

@@ -1,4 +1,4 @@
-/** The engine's edge: the only internal code that uses deprecated types. */
+/** What programs of earlier releases need: the only internal uses of deprecated types, and former meanings of calls. */
 @NullMarked
 package io.operatorlib.internal.compat;
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Runs one controller: its queue, its workers, and the polling of its external state.
@@ -65,7 +66,7 @@ final class ControllerLoop<S, T> {
     private final Watchdog watchdog;
     private final HangReporter hangs;
     private final WorkerSupervisor supervisor;
-    private final List<Scheduler.Task> tasks = new ArrayList<>();
+    private final List<Scheduler.Task> tasks = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
     ControllerLoop(Controller<S, T> controller, EngineContext context) {

@@ -46,6 +46,9 @@ final class Workers {
      */
     static final int MOST_ABANDONED = 16;
 
+    /** One wait of a new worker for the thread that has forked it; it is repeated. */
+    private static final Duration REGISTRATION_WAIT = Duration.ofSeconds(30);
+
     private final Scheduler scheduler;
     private final String name;
     private final WorkQueue<ResourceKey> queue;
@@ -109,14 +112,24 @@ final class Workers {
             workers.add(worker);
             thread = "reconcile-" + name + "-" + started++;
         }
-        var task = scheduler.fork(thread, () -> work(worker));
+        Scheduler.Gate registered = scheduler.gate();
+        var task = scheduler.fork(thread, () -> work(worker, registered));
         synchronized (this) {
             worker.task = task;
         }
+        registered.open();
     }
 
-    private void work(Worker me) {
+    private synchronized Scheduler.@Nullable Task task(Worker worker) {
+        return worker.task;
+    }
+
+    private void work(Worker me, Scheduler.Gate registered) {
         try {
+            // until its task is known, a stop would not wait for this thread, and a deadline could not interrupt it
+            for (long ticket = registered.ticket(); task(me) == null; ticket = registered.ticket()) {
+                registered.await(ticket, REGISTRATION_WAIT);
+            }
             var key = queue.take();
             while (key.isPresent() && serve(me, key.get())) {
                 key = queue.take();
@@ -237,10 +250,7 @@ final class Workers {
     }
 
     private void interrupt(Worker worker) {
-        Scheduler.Task task;
-        synchronized (this) {
-            task = worker.task;
-        }
+        Scheduler.Task task = task(worker);
         if (task != null) {
             task.interrupt();
         }

@@ -6,6 +6,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.install.HelmChart;
@@ -49,6 +50,7 @@ public final class Operator {
     /** An operator with this name, to which you add CRDs and controllers. */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
+        FormerBehavior.areSelected(System.getenv()); // reports a typo before anything is written or printed
         return new Operator(ImmutableOperatorParts.of(name));
     }
 
@@ -263,6 +265,8 @@ public final class Operator {
      * The RBAC manifests of this operator in YAML, derived from its controllers. The roles with the operator's name have
      * the permissions that it always needs; the roles {@code <name>-plans} let its plans write the kinds that it owns. The
      * permissions for the Lease and the webhook server are in a Role of their namespace, by default {@code POD_NAMESPACE}.
+     * Rules that are marked as optional repeat those for the watched namespaces, and allow writes of watched kinds.
+     * {@link #installManifest} has no optional rules.
      */
     public String rbacManifests() {
         return parts.rbacManifests();

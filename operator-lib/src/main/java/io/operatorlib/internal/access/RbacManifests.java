@@ -1,5 +1,8 @@
 package io.operatorlib.internal.access;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
@@ -11,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -21,6 +23,10 @@ import java.util.TreeSet;
 public final class RbacManifests {
     private static final String MIGRATION =
             "# Storage migration rewrites the objects of all namespaces. Bind this role before you retire a version.\n";
+    private static final String OPTIONAL_COPIES =
+            "# Optional: remove the following rules if you bind every printed role.\n";
+    private static final String OPTIONAL_WRITES =
+            "# Optional: remove the following rules if your plans write no kind that is only watched.\n";
     private static final String ESCALATION = """
             # The API server lets the operator write roles and bindings only if it has all their permissions itself.
             # Otherwise add "bind" on each role that it binds, and "escalate" on each that it writes, with resourceNames.
@@ -39,28 +45,31 @@ public final class RbacManifests {
     /** The roles, one document each. */
     public String yaml() {
         var documents = new ArrayList<String>();
-        add(documents, name, permissions.of(Need.ALWAYS, Need.AT_TIMES), "");
-        List<RequiredPermission> planned = permissions.of(Need.IF_PLANNED);
-        add(documents, name + "-plans", planned, adviceOnRoles(planned));
-        add(documents, name + "-migration", permissions.of(Need.MIGRATION), MIGRATION);
+        add(documents, name, Need.ALWAYS, Need.AT_TIMES);
+        add(documents, name + "-plans", Need.IF_PLANNED);
+        add(documents, name + "-migration", Need.MIGRATION);
         return String.join("---\n", documents);
     }
 
-    private void add(List<String> documents, String role, List<RequiredPermission> some, String comment) {
-        var byPlace = new TreeMap<String, List<RequiredPermission>>();
-        for (RequiredPermission permission : some) {
-            permission
-                    .places(namespaces)
-                    .forEach(place -> byPlace.computeIfAbsent(place, any -> new ArrayList<>())
-                            .add(permission));
+    private void add(List<String> documents, String role, Need... needs) {
+        boolean plans = needs[0] == Need.IF_PLANNED;
+        String comment = plans ? adviceOnRoles(permissions.of(needs)) : needs[0] == Need.MIGRATION ? MIGRATION : "";
+        var needed = groupByPlace(permissions.of(needs));
+        var optional = groupByPlace(permissions.formerlyPrinted(namespaces).of(needs));
+        for (String place : new TreeSet<>(Sets.union(needed.keySet(), optional.keySet()))) {
+            var further = new ArrayList<>(optional.get(place));
+            further.removeIf(each -> needed.get(place).stream().anyMatch(each::allowsTheSameAs));
+            documents.add(comment
+                    + formatHeader(role, place)
+                    + formatRules(needed.get(place))
+                    + (further.isEmpty() ? "" : (plans ? OPTIONAL_WRITES : OPTIONAL_COPIES) + formatRules(further)));
         }
-        byPlace.forEach((place, there) -> documents.add(comment
-                + (place.isEmpty()
-                        ? document("ClusterRole", "  name: " + YamlWriter.text(role) + "\n", there)
-                        : document(
-                                "Role",
-                                "  name: " + YamlWriter.text(role) + "\n  namespace: " + YamlWriter.text(place) + "\n",
-                                there))));
+    }
+
+    private ListMultimap<String, RequiredPermission> groupByPlace(List<RequiredPermission> some) {
+        ListMultimap<String, RequiredPermission> byPlace = ArrayListMultimap.create();
+        some.forEach(permission -> permission.places(namespaces).forEach(place -> byPlace.put(place, permission)));
+        return byPlace;
     }
 
     /** These verbs let the operator grant itself anything, so only its author can decide on them. */
@@ -69,10 +78,14 @@ public final class RbacManifests {
         return writesRbac ? ESCALATION : "";
     }
 
-    private static String document(String kind, String metadata, List<RequiredPermission> some) {
-        var text = new StringBuilder("apiVersion: rbac.authorization.k8s.io/v1\nkind: " + kind + "\nmetadata:\n")
-                .append(metadata)
-                .append("rules:\n");
+    private static String formatHeader(String role, String namespace) {
+        return "apiVersion: rbac.authorization.k8s.io/v1\nkind: " + (namespace.isEmpty() ? "ClusterRole" : "Role")
+                + "\nmetadata:\n  name: " + YamlWriter.text(role)
+                + (namespace.isEmpty() ? "" : "\n  namespace: " + YamlWriter.text(namespace)) + "\nrules:\n";
+    }
+
+    private static String formatRules(List<RequiredPermission> some) {
+        var text = new StringBuilder();
         rules(some)
                 .forEach((rule, resources) -> text.append("- apiGroups: [\"" + rule.group() + "\"]\n")
                         .append("  resources: [" + String.join(", ", resources) + "]\n")

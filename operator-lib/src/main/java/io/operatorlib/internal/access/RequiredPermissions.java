@@ -10,9 +10,11 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.leader.LeaderElection;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,12 @@ public final class RequiredPermissions {
     private final Map<List<?>, RequiredPermission> all = new LinkedHashMap<>();
     private final List<String> crdNames;
 
+    /** Those for the Lease and the webhook server, moved to the watched namespaces. */
+    private final List<RequiredPermission> inOwnNamespace = new ArrayList<>();
+
+    /** The selections of {@code owns} and {@code watches}. */
+    private final List<Selection<?, ?>> selections = new ArrayList<>();
+
     /** The permissions of an operator. */
     public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
         var permissions = new RequiredPermissions(crds);
@@ -57,9 +65,9 @@ public final class RequiredPermissions {
     /** Adds the permissions for a leader election whose namespace is set. */
     public void electing(LeaderElection election) {
         String namespace = election.namespace();
-        addIn(namespace, LEASES, "", Need.AT_TIMES, List.of("create"));
-        addIn(namespace, LEASES, election.name(), Need.ALWAYS, List.of("get", "update"));
-        addIn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
+        addInOwn(namespace, LEASES, "", Need.AT_TIMES, List.of("create"));
+        addInOwn(namespace, LEASES, election.name(), Need.ALWAYS, List.of("get", "update"));
+        addInOwn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
     }
 
     /** Adds the permissions of a shard. They name no Lease: it reads those of the other shards, and all share their roles. */
@@ -76,16 +84,16 @@ public final class RequiredPermissions {
     public void serving(ConversionServer server) {
         String namespace = server.namespace();
         if (server.certificatesFromElsewhere()) {
-            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
+            addInOwn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
         } else {
-            addIn(namespace, SECRETS, "", Need.AT_TIMES, List.of("create"));
-            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get", "update"));
+            addInOwn(namespace, SECRETS, "", Need.AT_TIMES, List.of("create"));
+            addInOwn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get", "update"));
         }
         if (!server.service().isEmpty() && !server.conversions().isEmpty()) {
-            addIn(namespace, SLICES, "", Need.AT_TIMES, List.of("list"));
+            addInOwn(namespace, SLICES, "", Need.AT_TIMES, List.of("list"));
         }
         for (Conversion<?, ?> conversion : server.conversions()) {
-            addIn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
+            addInOwn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
             if (crdNames.contains(crdName(conversion.hub()))) {
                 // the server writes its CA bundle under every policy
                 add(CRDS, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
@@ -123,6 +131,28 @@ public final class RequiredPermissions {
                 .toList();
     }
 
+    /**
+     * The further permissions that release 765abb2c printed for an operator of these namespaces. Its users have bound no Role
+     * for the Lease, and have not declared their writes of watched kinds.
+     */
+    RequiredPermissions formerlyPrinted(List<String> namespaces) {
+        var former = new RequiredPermissions(List.of());
+        inOwnNamespace.forEach(former::add);
+        for (Selection<?, ?> selection : selections) {
+            String namespace = selection.fields().get(WatchSelector.NAMESPACE);
+            if (namespace == null || namespaces.isEmpty() || namespaces.contains(namespace)) {
+                former.add(KindRef.of(selection), "", objectOf(selection), Need.ALWAYS, READ);
+                former.add(KindRef.of(selection), "", "", Need.IF_PLANNED, WRITE);
+            }
+        }
+        former.all.keySet().removeAll(all.keySet());
+        return former;
+    }
+
+    private static String objectOf(Selection<?, ?> selection) {
+        return selection.fields().getOrDefault("metadata.name", "");
+    }
+
     private void add(Crd crd, CrdPolicy policy) {
         add(CRDS, "", crd.name(), Need.ALWAYS, List.of("get", "watch"));
         if (policy != CrdPolicy.APPLY) {
@@ -158,7 +188,14 @@ public final class RequiredPermissions {
             addWatched(owned);
             add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
         }
-        controller.watched().forEach(watched -> addWatched(watched.selection()));
+        selections.addAll(controller.owned());
+        for (Controller.Watched<?, ?, ?, ?> watched : controller.watched()) {
+            addWatched(watched.selection());
+            if (!(watched.relation() instanceof Controller.Relation.Concerns<?, ?, ?> concerns
+                    && concerns.test() instanceof NamedObjects.Names)) {
+                selections.add(watched.selection());
+            }
+        }
         controller.observations().forEach(observation -> {
             if (DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
                 add(objects.kind(), "", "", Need.ALWAYS, List.of("get"));
@@ -169,7 +206,7 @@ public final class RequiredPermissions {
     /** A controller that watches objects of one name or namespace only needs no permission to read others. */
     private void addWatched(Selection<?, ?> selection) {
         KindRef kind = KindRef.of(selection);
-        String object = selection.fields().getOrDefault("metadata.name", "");
+        String object = objectOf(selection);
         String namespace = selection.fields().get(WatchSelector.NAMESPACE);
         if (namespace == null) {
             add(kind, "", object, Need.ALWAYS, READ);
@@ -183,6 +220,14 @@ public final class RequiredPermissions {
         String namespace = kind.namespaced() ? null : "";
         verbs.forEach(verb ->
                 add(new RequiredPermission(kind.group(), kind.plural() + subresource, object, verb, namespace, need)));
+    }
+
+    private void addInOwn(String namespace, KindRef kind, String object, Need need, List<String> verbs) {
+        addIn(namespace, kind, object, need, verbs);
+        if (kind.namespaced()) {
+            verbs.forEach(verb ->
+                    inOwnNamespace.add(new RequiredPermission(kind.group(), kind.plural(), object, verb, null, need)));
+        }
     }
 
     private void addIn(String namespace, KindRef kind, String object, Need need, List<String> verbs) {

@@ -138,10 +138,14 @@ class AccessTest {
         }
     }
 
-    /** What the printed roles allow, for example {@code create leases in own}. */
+    /** What the printed roles allow without their optional rules, for example {@code create leases in own}. */
     private static List<String> grants(Operator operator) {
+        return grants(operator.rbacManifests().replaceAll("(?s)# Optional.*?(---|$)", "$1"));
+    }
+
+    private static List<String> grants(String roles) {
         var grants = new ArrayList<String>();
-        for (Object document : new Yaml().loadAll(operator.rbacManifests())) {
+        for (Object document : new Yaml().loadAll(roles)) {
             JsonObject role = new Gson().toJsonTree(document).getAsJsonObject();
             String namespace = Json.text(role, "metadata", "namespace");
             for (JsonObject rule : Json.objects(role, "rules")) {
@@ -177,6 +181,34 @@ class AccessTest {
                             "list endpointslices in own",
                             "create websites in own");
         }
+    }
+
+    @Test
+    void thePrintedRolesSufficeIfOnlyTheClusterRolesAreBoundAndTheManifestStaysNarrow() {
+        var operator = OPERATOR.leaderElection(LeaderElection.lease("greeter"))
+                .webhookServer(ConversionServer.behindService("greeter"));
+        String[] wide = {
+            "create leases", "get leases", "update leases", "update secrets", "patch secrets", "delete secrets"
+        };
+
+        assertThat(grants(operator.rbacManifests())).contains(wide).contains("update leases in default");
+        assertThat(grants(operator.namespaces(List.of("a")).rbacManifests()))
+                .contains("update leases in a", "patch secrets in a")
+                .doesNotContain(wide);
+        assertThat(grants(operator.installManifest("--image=greeter:1")))
+                .contains("list secrets")
+                .doesNotContain(wide);
+    }
+
+    @Test
+    void aKindThatIsOnlyReferencedIsNeverWritten() {
+        var controller = Controller.of(World.GREETING)
+                .references(V1Secret.class, any -> Set.of())
+                .reconcile(seen -> Plan.withoutStatus());
+
+        assertThat(grants(Operator.named("greeter").controller(controller).rbacManifests()))
+                .filteredOn(grant -> grant.contains("secrets"))
+                .containsExactly("get secrets", "list secrets", "watch secrets");
     }
 
     @Test

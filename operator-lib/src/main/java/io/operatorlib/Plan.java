@@ -81,7 +81,8 @@ public record Plan<T>(
     /**
      * Creates or updates an object by server-side apply. The object gets the fields given here, and loses those that an
      * earlier apply has set and this one does not. Fields that others have set stay. The first apply also removes the
-     * fields that the operator has created or patched before. If another owner controls the object, the step fails.
+     * fields that the operator has created or patched before, except the keys of a Secret. The step fails if another resource
+     * of this kind owns the object, or if it would add an owner to an object that something else controls.
      *
      * @throws IllegalArgumentException if the object was read from the API rather than built: fields that its class
      *     does not know would be removed

@@ -19,6 +19,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -120,6 +121,62 @@ interface FieldCases {
                         .apply(new V1Secret().metadata(seen.ownedMeta("a")).putStringDataItem("x", "1"))));
         shop().declare("a", "");
         assertThat(Json.object(shop().get(secrets, "a"), "data").keySet()).containsExactly("x");
+    }
+
+    @Test
+    default void anApplyKeepsTheTypeAndTheKeysWithWhichASecretWasCreated() {
+        shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(seen -> {
+            var secret = new V1Secret().metadata(seen.ownedMeta("a")).putStringDataItem(text(seen), "1");
+            return seen.owned(V1Secret.class).isEmpty()
+                    ? Plan.of(Status.of(""))
+                            .create(secret.type("example.com/login").putStringDataItem("password", "p"))
+                    : Plan.of(Status.of("")).apply(secret);
+        }));
+        for (String key : List.of("created", "dropped", "applied")) {
+            shop().declare("a", key);
+        }
+
+        assertThat(Json.object(shop().get(KindRef.assumed("v1", "Secret"), "a"), "data")
+                        .keySet())
+                .containsExactlyInAnyOrder("password", "created", "applied");
+    }
+
+    @Test
+    default void anApplyKeepsAGeneratedPassword() {
+        shop().start(Controller.of(APP)
+                .owns(V1Secret.class)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .generate(GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("a")))
+                                .password("password"))
+                        .apply(new V1Secret().metadata(seen.ownedMeta("a").putLabelsItem("step", text(seen))))));
+        shop().declare("a", "one");
+        shop().declare("a", "two");
+
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+        assertThat(Json.text(shop().get(KindRef.assumed("v1", "Secret"), "a"), "data", "password"))
+                .isNotEmpty();
+    }
+
+    @Test
+    default void anotherOrderOfVariablesAndPortsCountsOnlyIfItChangesAValue() {
+        shop().start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            var container = new V1Container().image("app:1");
+            text(seen)
+                    .chars()
+                    .forEach(name -> container
+                            .addEnvItem(new V1EnvVar()
+                                    .name(Character.toString(name))
+                                    .value(name == 'C' ? "$(A)" : "1"))
+                            .addPortsItem(new V1ContainerPort().containerPort(name)));
+            return Plan.of(Status.of("")).apply(deployment(seen, container));
+        }));
+        for (String order : List.of("ABC", "BAC", "ACB")) {
+            shop().declare("a", order);
+        }
+        assertThat(shop().writes("deployments/a")).isEqualTo(1);
+
+        shop().declare("a", "CAB");
+        assertThat(shop().get(DEPLOYMENTS, "a").get("spec").toString()).containsSubsequence("\"C\"", "\"A\"", "\"B\"");
     }
 
     @Test

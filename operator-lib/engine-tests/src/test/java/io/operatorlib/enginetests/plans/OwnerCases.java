@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Test;
 interface OwnerCases {
     Workshop shop();
 
-    private static Controller<Spec, Status> mapNamedBySpec(boolean owned) {
+    private static Controller<Spec, Status> mapNamedBySpec() {
         return Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
-            var meta = owned && !seen.meta().name().equals("keeper")
+            var meta = !seen.meta().name().equals("keeper")
                     ? seen.ownedMeta(text(seen))
                     : new V1ObjectMeta().name(text(seen));
             return Plan.of(Status.of(""))
@@ -54,7 +54,7 @@ interface OwnerCases {
 
     @Test
     default void theChildOfAnotherResourceIsNotTakenAndItsOwnerIsNamed() {
-        shop().start(mapNamedBySpec(true));
+        shop().start(mapNamedBySpec());
         shop().declare("first", "login");
         shop().declare("second", "login");
         shop().declare("keeper", "login");
@@ -69,7 +69,7 @@ interface OwnerCases {
 
     @Test
     default void aChildThatAnotherResourceKeepsWithoutAnOwnerIsNotAdopted() {
-        shop().start(mapNamedBySpec(true));
+        shop().start(mapNamedBySpec());
         shop().declare("keeper", "data");
         shop().declare("second", "data");
 
@@ -82,7 +82,7 @@ interface OwnerCases {
 
     @Test
     default void anObjectThatAppearsJustBeforeTheApplyIsNotTaken() {
-        shop().start(mapNamedBySpec(true));
+        shop().start(mapNamedBySpec());
         shop().beforeWrite("/login", () -> shop().create(MAPS, "{'metadata':{'name':'login'},'data':{'of':'user'}}"));
         shop().declare("first", "login");
 
@@ -91,18 +91,25 @@ interface OwnerCases {
     }
 
     @Test
-    default void anObjectThatSomethingElseControlsIsNotChangedByAnApplyWithoutAnOwner() {
+    default void anObjectThatSomethingElseControlsCanBeChangedButNotClaimed() {
         shop().create(
                         MAPS,
                         "{'metadata':{'name':'login','ownerReferences':[{'apiVersion':'cert-manager.io/v1',"
-                                + "'kind':'Certificate','name':'web','uid':'1','controller':true}]},'data':{'of':'them'}}");
-        shop().start(mapNamedBySpec(false));
+                                + "'kind':'Certificate','name':'web','uid':'1','controller':true}]},'data':{'of':'them','more':'1'}}");
+        shop().start(mapNamedBySpec());
         shop().declare("first", "login");
 
         assertThat(shop().said("first", "Reconciled"))
                 .startsWith("False AlreadyExists")
                 .contains("Certificate web");
         assertThat(author("login")).isEqualTo("them");
+
+        shop().declare("keeper", "login");
+        shop().declare("second", "login");
+
+        assertThat(shop().said("keeper", "Reconciled")).startsWith("True");
+        assertThat(shop().said("second", "Reconciled")).startsWith("False AlreadyExists");
+        assertThat(shop().get(MAPS, "login").get("data")).isEqualTo(Workshop.json("{'of':'keeper','more':'1'}"));
     }
 
     @Test
@@ -122,7 +129,7 @@ interface OwnerCases {
 
     @Test
     default void aChildThatLostItsReferenceIsAdoptedUnlessItsOwnerIsBeingDeleted() {
-        shop().start(mapNamedBySpec(true));
+        shop().start(mapNamedBySpec());
         shop().declare("first", "login");
         String orphan = "{'metadata':{'ownerReferences':null}}";
         BooleanSupplier owned = () -> !Json.list(shop().get(MAPS, "login"), "metadata", "ownerReferences")

@@ -28,6 +28,7 @@ import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,7 @@ final class PlanTrial {
     private final KubeApi admin;
     private final Predicate<BooleanSupplier> await;
     private final Map<Long, Sequence> running = new ConcurrentHashMap<>();
+    private final Map<Long, JsonObject> createdKeys = new HashMap<>();
     private final Map<String, Integer> writes = new ConcurrentHashMap<>();
 
     /** What is wrong, one text for each sequence that has failed. */
@@ -203,6 +205,9 @@ final class PlanTrial {
             client.apply(kind, key(PLANNED, sequence), sequence.foreign(), "theirs", true);
         }
         JsonObject desired = sequence.steps().get(step).desired();
+        if (sequence.kind() == ChildKind.SECRET && sequence.created() && step > 0) {
+            desired = withCreatedValues(sequence, desired);
+        }
         JsonObject twin = sequence.kind() == ChildKind.FIREWALL
                 ? client.find(kind, key(DIRECT, sequence)).orElse(desired)
                 : desired;
@@ -229,6 +234,19 @@ final class PlanTrial {
             direct = apply(DIRECT, sequence, desired);
         }
         return new Expected(comparable(direct), true, before);
+    }
+
+    /** A Secret keeps the type with which it was created, and each key until it is overwritten. */
+    private JsonObject withCreatedValues(Sequence sequence, JsonObject desired) {
+        JsonObject twin = client.get(sequence.kind().ref(), key(DIRECT, sequence));
+        JsonObject data = Json.object(twin, "data");
+        JsonObject kept = createdKeys.computeIfAbsent(
+                sequence.seed(),
+                seed -> Json.object(states.get(new Position(seed, 0)), DIRECT, "data")
+                        .deepCopy());
+        kept.entrySet().removeIf(entry -> !entry.getValue().equals(data.get(entry.getKey())));
+        JsonObject created = Json.with(Json.with(new JsonObject(), "data", kept), "type", twin.get("type"));
+        return Json.merged(created, desired).getAsJsonObject();
     }
 
     /** Nobody owns an empty list that is merged by items, so neither a plan nor a direct apply can remove it. */
@@ -294,7 +312,7 @@ final class PlanTrial {
         return new ResourceKey(namespace, sequence.name());
     }
 
-    /** An object without its identity, and without what the server allocates for it. */
+    /** An object without its identity, what the server allocates for it, and orders that have no meaning. */
     private static JsonObject comparable(JsonObject object) {
         JsonObject copy = object.deepCopy();
         copy.remove("status");
@@ -314,7 +332,30 @@ final class PlanTrial {
             Json.object(copy, "spec").keySet().removeAll(Set.of("clusterIP", "clusterIPs"));
             Json.objects(copy, "spec", "ports").forEach(port -> port.addProperty("nodePort", port.has("nodePort")));
         }
+        sort(Json.object(copy, "spec"), "ports");
+        for (JsonObject workload : List.of(copy, Json.object(copy, "spec", "jobTemplate"))) {
+            JsonObject pod = Json.object(workload, "spec", "template", "spec");
+            sort(pod, "volumes");
+            for (JsonObject container : Json.objects(pod, "containers")) {
+                boolean defined = false;
+                for (JsonObject variable : Json.objects(container, "env")) {
+                    variable.addProperty(
+                            "expanded", defined && Json.text(variable, "value").equals("$(A)"));
+                    defined |= Json.text(variable, "name").equals("A");
+                }
+                sort(container, "env");
+                sort(container, "ports");
+            }
+        }
         return copy;
+    }
+
+    private static void sort(JsonObject parent, String list) {
+        if (parent.get(list) instanceof JsonArray items) {
+            items.asList()
+                    .sort(Comparator.comparing(item ->
+                            Json.text(item, "name") + Json.at(item, "containerPort") + Json.text(item, "protocol")));
+        }
     }
 
     /** Runs sequences on the API server for tests, in virtual time. */

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.fields;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> Entries of other managers stay as they are. A field that was patched after the first apply, and never
  * applied, stays too: a plan may apply an object and label it. The rewriting changes no value, so a crash before the apply
- * does no damage.
+ * does no damage. Of a Secret, only the metadata is taken over.
  *
  * @param applier the manager of the controller's applies
  * @param updater the manager of the operator's creates and patches
@@ -60,15 +61,20 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
         boolean released = false;
         var entries = new JsonArray();
         for (JsonObject other : ManagedFields.entries(live)) {
-            if (ManagedFields.is(other, updater, "Update") && sameVersion(other)) {
+            if (ManagedFields.is(other, updater, "Update")
+                    && sameVersion(other)
+                    && !FormerBehavior.APPLY_KEEPS_OTHER_WRITES.isSelected()) {
                 JsonObject updated = ManagedFields.fields(other);
-                JsonObject taken = dropped;
+                JsonObject left = secretValues(updated);
+                JsonObject removable = updated.deepCopy();
+                removable.keySet().removeAll(left.keySet());
                 if (entry.isEmpty() && whole) {
-                    taken = ManagedFields.without(updated, ManagedFields.path(FINALIZERS));
-                    applied = ManagedFields.union(applied, taken);
+                    applied = ManagedFields.union(
+                            applied, ManagedFields.without(removable, ManagedFields.path(FINALIZERS)));
+                    left = ManagedFields.union(left, finalizers(updated));
+                } else {
+                    left = ManagedFields.union(left, ManagedFields.without(removable, dropped));
                 }
-                JsonObject left =
-                        entry.isEmpty() && whole ? finalizers(updated) : ManagedFields.without(updated, taken);
                 released |= !left.equals(updated);
                 add(entries, other, left);
             } else if (!ManagedFields.is(other, applier, "Apply")) {
@@ -79,6 +85,18 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
         applied = ManagedFields.union(applied, droppedStringData(before));
         add(entries, entry.orElseGet(this::newEntry), applied);
         return released || !applied.equals(before) ? Optional.of(entries) : Optional.empty();
+    }
+
+    /** A Secret may hold the only copy of a password, and its type and immutability cannot be taken back. */
+    private JsonObject secretValues(JsonObject fields) {
+        JsonObject values = isSecret() ? fields.deepCopy() : new JsonObject();
+        values.remove("f:metadata");
+        return values;
+    }
+
+    private boolean isSecret() {
+        return Json.text(desired, "kind").equals("Secret")
+                && Json.text(desired, "apiVersion").equals("v1");
     }
 
     private JsonObject appliedFields(JsonObject object) {
@@ -132,7 +150,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
     }
 
     private JsonObject droppedStringData(JsonObject applied) {
-        if (!Json.text(desired, "kind").equals("Secret")) {
+        if (!isSecret()) {
             return new JsonObject();
         }
         return dropped(Json.with(new JsonObject(), "f:data", Json.object(applied, "f:stringData")), desired);

@@ -6,6 +6,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.engine.fields.LiveOrder;
 import io.operatorlib.internal.engine.fields.RenumberedPorts;
 import io.operatorlib.internal.engine.fields.ReplacedValues;
 import io.operatorlib.internal.engine.fields.ServerSideApplyDiff;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out a server-side apply, unless it would change nothing.
  *
- * <p><b>Flow.</b> For an object that exists: compare → check its {@link Owners} → hold back an object that is {@linkplain
+ * <p><b>Flow.</b> For an object that exists: keep the {@link LiveOrder} → compare → check its {@link Owners} → hold back an object that is {@linkplain
  * UnstableObjects another one in each plan} → {@linkplain AdoptedFields adopt the fields} of a replaced program →
  * {@linkplain FieldTakeover take over the fields} that the apply must remove →
  * {@linkplain ReplacedValues replace} what it cannot → apply → take over from {@linkplain FieldManagers former field managers}.
@@ -58,6 +59,9 @@ final class Applier {
     /** Applies an object that exists, and tells whether that changed it. */
     boolean update(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         ObjectRef target = desired.target();
+        if (BuiltInKinds.known(target.kind()).isPresent()) {
+            LiveOrder.keep(desired.json(), live);
+        }
         boolean inherits = !adoptable(desired, live, resource).isEmpty();
         if (!inherits && unchanged(desired, live)) {
             owners.applies(desired, resource);

@@ -19,8 +19,9 @@ import java.util.function.BiPredicate;
  * Decides by owner references whether a resource may apply an object that exists.
  *
  * <p><b>Guarantees.</b> An object that another resource of the same kind owns is never changed. One that something else
- * controls is changed only if it is the resource itself, if its owner belongs to another controller of this operator, or if
- * this controller has applied it before and does not claim to control it. An object without an owner is adopted only if this
+ * controls is changed if the desired object has no owner. Otherwise it must be the resource itself, its owner must belong to
+ * another controller of this operator, or this controller must have applied it before, and none may claim to control it.
+ * An object without an owner is adopted only if this
  * operator has applied it or the controller {@linkplain Adoption asks for it}, and no other resource still applies it.
  *
  * <p><b>Limits.</b> Nothing in an object without an owner tells which resource has applied it. That is remembered for the last
@@ -124,7 +125,7 @@ final class Owners {
                     .fields();
             return controls || appliedByUs || Json.at(adopted, "f:metadata", "f:ownerReferences", edge) != null;
         }
-        if (!controls || appliedByUs) {
+        if (!controls || appliedByUs || references(desired.json()).isEmpty()) {
             return false;
         }
         boolean claims = references(desired.json()).stream().anyMatch(wanted -> Json.flag(wanted, "controller"));

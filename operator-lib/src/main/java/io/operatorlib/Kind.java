@@ -23,9 +23,8 @@ public record Kind<S, T>(
         implements ObjectKind<CustomObject<S, T>> {
 
     /**
-     * A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another.
-     *
-     * @throws IllegalArgumentException if a type has one of Jackson's annotations that the library cannot honour
+     * A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another. Logs a warning for
+     * each of Jackson's annotations that the library cannot honour.
      */
     public static <S, T> Kind<S, T> of(String group, String version, String kind, Class<S> spec, Class<T> status) {
         JacksonCheck.check(spec);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One step of a {@link Plan}. Later releases may add kinds of steps, so a switch needs a default. */
+/** One step of a {@link Plan}. Later releases add no permitted subclass. */
 public sealed interface Step {
 
     /** Creates an object that must not exist yet; where it does, the step fails with {@code AlreadyExists}. */

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
 import java.util.Locale;
@@ -228,6 +229,15 @@ public final class Crd {
     /** The name of the CRD: {@code plural.group}. */
     public String name() {
         return kind().plural() + "." + kind().group();
+    }
+
+    /** This CRD with the Java names that the live one has in place of Jackson's, because values are stored under them. */
+    Crd withNamesOf(LiveCrd live) {
+        if (versions().stream().noneMatch(version -> InstalledSchema.decidesNames(version.kind()))) {
+            return this;
+        }
+        var spokes = settings.spokes().stream().map(spoke -> spoke.withNamesOf(live));
+        return new Crd(hub.withNamesOf(live), settings.withSpokes(spokes.toList()));
     }
 
     boolean adopts() {

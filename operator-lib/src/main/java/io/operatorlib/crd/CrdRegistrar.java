@@ -124,6 +124,7 @@ public final class CrdRegistrar {
             return Optional.of(write(crd, seen));
         }
         LiveCrd live = seen.get();
+        crd = crd.withNamesOf(live);
         CrdCompatibility report = CrdCompatibility.between(live.json(), crd);
         if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsReleaseUpdate(crd))) {
             return seen;

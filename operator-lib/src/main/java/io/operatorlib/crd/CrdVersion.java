@@ -7,6 +7,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.crd.CrdVersionSettings.Column;
 import io.operatorlib.crd.CrdVersionSettings.Scale;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.SchemaRule;
 import java.util.ArrayList;
@@ -121,6 +122,10 @@ public final class CrdVersion {
         return with(settings.withServed(false));
     }
 
+    CrdVersion withNamesOf(LiveCrd live) {
+        return with(settings.withNames(InstalledSchema.inCrd(kind, live.json()).names()));
+    }
+
     boolean isServed() {
         return settings.served();
     }
@@ -133,7 +138,7 @@ public final class CrdVersion {
     /** Fields that only earlier releases of this library put into the schema, as {@link CrdChange#where} names them. */
     List<String> formerFields() {
         return new KindSchema(kind, false, false, false)
-                .formerFields().stream()
+                .formerFields(settings.names()).stream()
                         .map(path -> kind.version() + " ." + path)
                         .toList();
     }
@@ -144,7 +149,7 @@ public final class CrdVersion {
         schema.add(
                 "openAPIV3Schema",
                 new KindSchema(kind, hub, hub || settings.strict(), settings.preserving())
-                        .tree(settings.description(), settings.rules()));
+                        .tree(settings.description(), settings.rules(), settings.names()));
         var json = new JsonObject();
         json.addProperty("name", kind.version());
         json.addProperty("served", settings.served());

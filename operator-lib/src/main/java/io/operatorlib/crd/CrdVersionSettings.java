@@ -1,5 +1,6 @@
 package io.operatorlib.crd;
 
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.schema.SchemaRule;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,11 @@ abstract class CrdVersionSettings {
     @Value.Default
     String description() {
         return "";
+    }
+
+    @Value.Default
+    JavaNames names() {
+        return JavaNames.DEFAULT;
     }
 
     abstract List<SchemaRule> rules();

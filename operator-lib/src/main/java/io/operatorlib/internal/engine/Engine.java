@@ -77,7 +77,7 @@ public final class Engine implements RunningOperator {
     private volatile Scheduler.@Nullable Task claimer;
     private volatile State state = State.STARTING;
 
-    /** Why a CRD is not registered; empty if there is no problem. */
+    /** Why a CRD cannot be used; empty if there is no problem. */
     private volatile String refused = "";
 
     private enum State {
@@ -152,6 +152,7 @@ public final class Engine implements RunningOperator {
                     "all caches have synced caches={} ms={}",
                     caches.size(),
                     Duration.ofNanos(scheduler.nanoTime() - began).toMillis());
+            checkSchemas();
             if (!enter(State.STARTING, State.WAITING)) {
                 return;
             }
@@ -175,6 +176,12 @@ public final class Engine implements RunningOperator {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void checkSchemas() throws InterruptedException {
+        var check = new SchemaCheck(context.client, scheduler, registration);
+        var kinds = loops.stream().<Kind<?, ?>>map(ControllerLoop::kind).toList();
+        context.codec.use(check.await(kinds, problem -> refused = problem));
     }
 
     private void catchUp() throws InterruptedException {

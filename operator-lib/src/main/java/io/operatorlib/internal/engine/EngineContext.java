@@ -44,7 +44,7 @@ final class EngineContext {
 
     final FencedKubeApi fenced;
     final KubeClient client;
-    final Codec codec = Codec.SHARED;
+    final Codec codec = Codec.SHARED.copy();
     final Caches caches;
     final SelectedNamespaces namespaces;
     final CacheReadiness readiness;

@@ -84,20 +84,20 @@ final class Adapters {
     }
 
     /** Enums by their {@link #words}. Any other string is refused, not read as null. */
-    static TypeAdapterFactory enums() {
+    static TypeAdapterFactory enums(JavaNames names) {
         return new TypeAdapterFactory() {
             @Override
             public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
                 if (!type.getRawType().isEnum()) {
                     return null;
                 }
-                return new EnumAdapter<T>(type.getRawType()).nullSafe();
+                return new EnumAdapter<T>(type.getRawType(), names).nullSafe();
             }
         };
     }
 
     /** The strings that are read as a constant. The first one is written. */
-    static List<String> words(Enum<?> constant) {
+    static List<String> words(Enum<?> constant, JavaNames names) {
         Field field;
         try {
             field = constant.getDeclaringClass().getField(constant.name());
@@ -114,19 +114,21 @@ final class Adapters {
                         .map(String::valueOf)
                         .or(() -> jackson.text("JsonProperty"))
                         .orElse(own);
-        return Stream.concat(Stream.of(word, own), jackson.texts("JsonAlias").stream())
+        boolean javaName = names.include(constant.getDeclaringClass())
+                || !(JacksonAnnotations.jsonValue(constant).orElse("") instanceof String);
+        return Stream.concat(Stream.of(javaName ? own : word, own, word), jackson.texts("JsonAlias").stream())
                 .distinct()
                 .toList();
     }
 
     /** The constants of an enum by all strings that are read, the written ones first. */
-    static Map<String, Object> constants(Class<?> type) {
+    static Map<String, Object> constants(Class<?> type, JavaNames names) {
         var constants = new LinkedHashMap<String, Object>();
         for (Object constant : type.getEnumConstants()) {
-            constants.put(words((Enum<?>) constant).get(0), constant);
+            constants.put(words((Enum<?>) constant, names).get(0), constant);
         }
         for (Object constant : type.getEnumConstants()) {
-            words((Enum<?>) constant).forEach(word -> constants.putIfAbsent(word, constant));
+            words((Enum<?>) constant, names).forEach(word -> constants.putIfAbsent(word, constant));
         }
         return constants;
     }
@@ -142,8 +144,8 @@ final class Adapters {
         private final Map<T, String> written = new LinkedHashMap<>();
 
         @SuppressWarnings("unchecked") // the constants of an enum are of its type
-        EnumAdapter(Class<? super T> type) {
-            constants(type).forEach((word, constant) -> {
+        EnumAdapter(Class<? super T> type, JavaNames names) {
+            constants(type, names).forEach((word, constant) -> {
                 words.put(word, (T) constant);
                 written.putIfAbsent((T) constant, word);
             });

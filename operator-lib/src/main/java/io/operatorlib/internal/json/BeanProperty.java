@@ -95,6 +95,15 @@ public final class BeanProperty implements AnnotatedElement {
 
     /** The name of the member in JSON. */
     public String name() {
+        return hasJavaName() && !field.isAnnotationPresent(SerializedName.class) ? field.getName() : annotatedName();
+    }
+
+    /** The classes of fabric8 are wrong without their annotations. */
+    private boolean hasJavaName() {
+        return JavaNames.DEFAULT.include(field) && !Fabric8Models.includes(field.getDeclaringClass());
+    }
+
+    String annotatedName() {
         SerializedName named = field.getAnnotation(SerializedName.class);
         return named != null
                 ? named.value()
@@ -106,6 +115,7 @@ public final class BeanProperty implements AnnotatedElement {
         var own = JacksonAnnotations.on(field);
         boolean explicit = own.value("JsonProperty", "value").isPresent();
         return !field.isAnnotationPresent(SerializedName.class)
+                && !hasJavaName()
                 && ((explicit ? own : JacksonAnnotations.on(this)).flag("JsonIgnore")
                         || JacksonAnnotations.on(field.getDeclaringClass())
                                 .texts("JsonIgnoreProperties")

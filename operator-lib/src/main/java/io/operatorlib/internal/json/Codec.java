@@ -49,10 +49,32 @@ public final class Codec {
     /** A codec inspects each type once, by reflection. Sharing it saves that work for each further engine and schema. */
     public static final Codec SHARED = new Codec();
 
-    private final Gson gson = gson(false);
-    private final Supplier<Gson> patches = Suppliers.memoize(() -> gson(true));
+    private volatile Gson gson;
+    private volatile Supplier<Gson> patches;
 
-    private static Gson gson(boolean forPatches) {
+    public Codec() {
+        this(gson(false, JavaNames.DEFAULT), Suppliers.memoize(() -> gson(true, JavaNames.DEFAULT)));
+    }
+
+    private Codec(Gson gson, Supplier<Gson> patches) {
+        this.gson = gson;
+        this.patches = patches;
+    }
+
+    /** A codec that knows the types which this one has inspected, and that can {@link #use} other names. */
+    public Codec copy() {
+        return new Codec(gson, patches);
+    }
+
+    /** Makes a {@link #copy} write these names from now on. An engine learns them from the cluster, before its first write. */
+    public void use(JavaNames names) {
+        if (!names.equals(JavaNames.DEFAULT)) {
+            gson = gson(false, names);
+            patches = Suppliers.memoize(() -> gson(true, names));
+        }
+    }
+
+    private static Gson gson(boolean forPatches, JavaNames names) {
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
                 .setFieldNamingStrategy(new BeanNaming())
@@ -75,9 +97,9 @@ public final class Codec {
                 .registerTypeAdapterFactory(new ModelAdapters())
                 .registerTypeAdapterFactory(new Fabric8Models())
                 .registerTypeAdapterFactory(new ContainerAdapters())
-                .registerTypeAdapterFactory(Adapters.enums())
+                .registerTypeAdapterFactory(Adapters.enums(names))
                 .registerTypeAdapterFactory(new UnionAdapters())
-                .registerTypeAdapterFactory(new RecordAdapters(forPatches))
+                .registerTypeAdapterFactory(new RecordAdapters(forPatches, names))
                 .registerTypeAdapter(
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
@@ -277,14 +299,14 @@ public final class Codec {
     }
 
     /** The JSON strings of an enum's constants. */
-    public static List<String> words(Class<?> enumType) {
+    public static List<String> words(Class<?> enumType, JavaNames names) {
         return Arrays.stream(enumType.getEnumConstants())
-                .map(constant -> Adapters.words((Enum<?>) constant).get(0))
+                .map(constant -> Adapters.words((Enum<?>) constant, names).get(0))
                 .toList();
     }
 
     /** The same, followed by the other strings that are read as one of the constants. */
-    public static List<String> allWords(Class<?> enumType) {
-        return List.copyOf(Adapters.constants(enumType).keySet());
+    public static List<String> allWords(Class<?> enumType, JavaNames names) {
+        return List.copyOf(Adapters.constants(enumType, names).keySet());
     }
 }

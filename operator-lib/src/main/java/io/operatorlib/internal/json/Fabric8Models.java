@@ -20,7 +20,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
 
     Fabric8Models() {}
 
-    static boolean includes(Class<?> type) {
+    public static boolean includes(Class<?> type) {
         return type.getName().startsWith("io.fabric8.");
     }
 

@@ -16,9 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Refuses those of Jackson's annotations that would change the JSON form of a type, and that the codec does not honour. */
+/**
+ * Finds those of Jackson's annotations that would change the JSON form of a type, and that the codec does not honour. In a
+ * bean they are refused, because Jackson has written its stored objects. Elsewhere they cause a warning.
+ */
 public final class JacksonCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(JacksonCheck.class);
+
+    /** A type is checked for each kind and each schema. The annotations of the program limit the size of this set. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
     /** They are honoured everywhere, or do not change what an API server stores. */
     private static final Set<String> ANYWHERE = Set.of(
             "JsonPropertyDescription",
@@ -54,15 +66,21 @@ public final class JacksonCheck {
 
     private final Set<Type> seen = new HashSet<>();
 
-    private JacksonCheck() {}
+    private final Consumer<String> problems;
 
-    /**
-     * Checks a type and the types of its members.
-     *
-     * @throws IllegalArgumentException naming the annotation, its place and what to do
-     */
+    private JacksonCheck(Consumer<String> problems) {
+        this.problems = problems;
+    }
+
+    /** Checks a type and the types of its members. A warning names the annotation, its place and what to do. */
     public static void check(Type type) {
-        new JacksonCheck().visit(type);
+        new JacksonCheck(JacksonCheck::warnOnce).visit(type);
+    }
+
+    static void warnOnce(String problem) {
+        if (WARNED.add(problem)) {
+            LOG.warn("an annotation is ignored problem=\"{}\"", problem);
+        }
     }
 
     /**
@@ -71,6 +89,13 @@ public final class JacksonCheck {
      * @throws IllegalArgumentException if Jackson would give it another form than its fields have
      */
     public static void checkBean(Class<?> bean) {
+        Consumer<String> refuse = problem -> {
+            throw new IllegalArgumentException(problem);
+        };
+        new JacksonCheck(refuse).visitBean(bean);
+    }
+
+    private void visitBean(Class<?> bean) {
         List<BeanProperty> properties = BeanProperty.all(bean);
         BeanProperty.hierarchy(bean)
                 .forEach(type -> allow(JacksonAnnotations.on(type), Set.of(), type.getSimpleName()));
@@ -88,7 +113,7 @@ public final class JacksonCheck {
                         + property.name() + "\": remove one, or rename it with @JsonProperty");
             }
             if (!property.isAnnotationPresent(PreserveUnknown.class)) {
-                check(property.field().getGenericType());
+                visit(property.field().getGenericType());
             }
         }
         // each of fabric8's models collects unknown members, which the API server prunes
@@ -99,7 +124,7 @@ public final class JacksonCheck {
         }
     }
 
-    private static void method(Method method, List<BeanProperty> properties) {
+    private void method(Method method, List<BeanProperty> properties) {
         var annotations = JacksonAnnotations.on(method);
         String place = place(method.getDeclaringClass(), method.getName());
         boolean backed = properties.stream()
@@ -140,7 +165,7 @@ public final class JacksonCheck {
         }
     }
 
-    private static void constants(Class<?> type) {
+    private void constants(Class<?> type) {
         for (var field : type.getDeclaredFields()) {
             allow(
                     JacksonAnnotations.on(field),
@@ -149,7 +174,7 @@ public final class JacksonCheck {
         }
         for (Object constant : type.getEnumConstants()) {
             if (!(JacksonAnnotations.jsonValue((Enum<?>) constant).orElse("") instanceof String)) {
-                throw refused("JsonValue", type.getSimpleName(), "let it return a String");
+                report("JsonValue", type.getSimpleName(), "let it return a String");
             }
         }
     }
@@ -204,11 +229,11 @@ public final class JacksonCheck {
         return type.getSimpleName() + "." + member;
     }
 
-    private static void allow(JacksonAnnotations annotations, Set<String> here, String place) {
+    private void allow(JacksonAnnotations annotations, Set<String> here, String place) {
         for (Annotation annotation : annotations.all()) {
             String name = annotation.annotationType().getSimpleName();
             if (!(ANYWHERE.contains(name) || here.contains(name)) || setsMore(annotation)) {
-                throw refused(name, place, ADVICE.getOrDefault(name, "use a record that has the form of the JSON"));
+                report(name, place, ADVICE.getOrDefault(name, "use a record that has the form of the JSON"));
             }
         }
     }
@@ -224,9 +249,7 @@ public final class JacksonCheck {
                                         .orElse(null)));
     }
 
-    private static IllegalArgumentException refused(String annotation, String place, String advice) {
-        return new IllegalArgumentException(
-                "Jackson's @" + annotation + " on " + place + " is not supported in this form: " + advice
-                        + ". Earlier releases of the library ignored it: if you remove it, stored objects are read as before");
+    private void report(String annotation, String place, String advice) {
+        problems.accept("Jackson's @" + annotation + " on " + place + " is not supported in this form: " + advice);
     }
 }

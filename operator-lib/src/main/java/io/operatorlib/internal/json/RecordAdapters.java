@@ -38,8 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordAdapters implements TypeAdapterFactory {
     private final boolean forPatches;
+    private final JavaNames names;
 
-    RecordAdapters(boolean forPatches) {
+    RecordAdapters(boolean forPatches, JavaNames names) {
+        this.names = names;
         this.forPatches = forPatches;
     }
 
@@ -49,7 +51,7 @@ final class RecordAdapters implements TypeAdapterFactory {
         if (!type.getRawType().isRecord()) {
             return null;
         }
-        var shape = RecordShape.of(type.getType());
+        var shape = RecordShape.of(type.getType(), names);
         var members = shape.components().stream()
                 .map(component -> new Member(component, (TypeAdapter<Object>) adapter(gson, component)))
                 .toList();
@@ -218,7 +220,7 @@ final class RecordAdapters implements TypeAdapterFactory {
                 out.name(member.component().name());
                 Object inner = read(member, value);
                 if (inner == null
-                        || member.component().ignored()
+                        || !member.component().written()
                         || (!forPatches && member.component().omits(inner))) {
                     out.nullValue();
                 } else {

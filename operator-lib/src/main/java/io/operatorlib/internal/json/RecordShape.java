@@ -1,6 +1,5 @@
 package io.operatorlib.internal.json;
 
-import com.google.common.collect.Iterables;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
@@ -48,9 +47,10 @@ public record RecordShape(Class<?> type, List<Component> components) {
      *
      * @param name the name of the member: that of the component, of its {@code @SerializedName} or of its
      *     {@code @JsonProperty}
-     * @param otherNames names that are read, too: those of {@code @JsonAlias}, and the component's own if {@code
-     *     @JsonProperty} renames it, because earlier releases of this library stored it under that name
-     * @param ignored whether Jackson's annotations exclude it: it is never written and never required
+     * @param otherNames names that are read, too: the other of its Java name and that of {@code @JsonProperty},
+     *     and those of {@code @JsonAlias}
+     * @param ignored whether Jackson's annotations exclude it: it is never required
+     * @param written false if it is ignored, and not among the {@link JavaNames}
      * @param inclusion the constant of {@code @JsonInclude} that applies to it; empty if there is none
      * @param description that of {@code @JsonPropertyDescription}; empty if there is none
      * @param type the type of the component, with type variables resolved
@@ -63,6 +63,7 @@ public record RecordShape(Class<?> type, List<Component> components) {
             Absence absence,
             List<String> otherNames,
             boolean ignored,
+            boolean written,
             String inclusion,
             String description) {
         /** What the member can be annotated on. */
@@ -80,6 +81,10 @@ public record RecordShape(Class<?> type, List<Component> components) {
                     : absence == Absence.NULL && inclusion.matches("NON_(EMPTY|DEFAULT)");
         }
 
+        private Component withoutOtherNames() {
+            return new Component(name, type, accessor, absence, List.of(), ignored, written, inclusion, description);
+        }
+
         public Class<?> raw() {
             return TypeToken.of(type).getRawType();
         }
@@ -90,25 +95,41 @@ public record RecordShape(Class<?> type, List<Component> components) {
      *
      * @throws IllegalArgumentException if the type of a component cannot be represented in JSON
      */
-    public static RecordShape of(Type type) {
+    public static RecordShape of(Type type, JavaNames names) {
         TypeToken<?> token = TypeToken.of(type);
-        Map<String, Absence> kotlin = KotlinRecords.optional(token.getRawType());
-        var components = Arrays.stream(token.getRawType().getRecordComponents())
-                .map(component -> component(token, component, kotlin))
-                .toList();
-        var names = new HashSet<String>();
-        for (Component component : components) {
-            for (String name : Iterables.concat(List.of(component.name()), component.otherNames())) {
-                if (!names.add(name)) {
-                    throw new IllegalArgumentException("two components of record " + token + " are read from \"" + name
-                            + "\": give each its name with Gson's @SerializedName");
-                }
+        List<Component> components = components(token, names);
+        Optional<String> ambiguous = findAmbiguousName(components);
+        if (ambiguous.isPresent()) {
+            String problem = "two components of record " + token + " are read from \"" + ambiguous.get()
+                    + "\": give each its name with Gson's @SerializedName";
+            components = components(token, JavaNames.ALL).stream()
+                    .map(Component::withoutOtherNames)
+                    .toList();
+            if (findAmbiguousName(components).isPresent()) {
+                throw new IllegalArgumentException(problem);
             }
+            JacksonCheck.warnOnce(problem);
         }
         return new RecordShape(token.getRawType(), components);
     }
 
-    private static Component component(TypeToken<?> token, RecordComponent component, Map<String, Absence> kotlin) {
+    private static Optional<String> findAmbiguousName(List<Component> components) {
+        var names = new HashSet<String>();
+        return components.stream()
+                .flatMap(component -> Stream.concat(Stream.of(component.name()), component.otherNames().stream()))
+                .filter(name -> !names.add(name))
+                .findFirst();
+    }
+
+    private static List<Component> components(TypeToken<?> token, JavaNames names) {
+        Map<String, Absence> kotlin = KotlinRecords.optional(token.getRawType());
+        return Arrays.stream(token.getRawType().getRecordComponents())
+                .map(component -> component(token, component, kotlin, names.include(component.getAccessor())))
+                .toList();
+    }
+
+    private static Component component(
+            TypeToken<?> token, RecordComponent component, Map<String, Absence> kotlin, boolean javaName) {
         Type type = token.resolveType(component.getGenericType()).getType();
         Class<?> raw = TypeToken.of(type).getRawType();
         if (OPTIONALS.contains(raw)) {
@@ -122,20 +143,24 @@ public record RecordShape(Class<?> type, List<Component> components) {
         var jackson = JacksonAnnotations.on(component);
         var ofRecord = JacksonAnnotations.on(component.getDeclaringRecord());
         String own = named == null ? component.getName() : named.value();
-        String name = named == null ? jackson.text("JsonProperty").orElse(own) : own;
+        String annotated = named == null ? jackson.text("JsonProperty").orElse(own) : own;
+        String name = javaName ? own : annotated;
+        boolean ignored = jackson.flag("JsonIgnore")
+                || ofRecord.texts("JsonIgnoreProperties").contains(annotated);
         return new Component(
                 name,
                 type,
                 accessor,
                 kotlin.getOrDefault(component.getName(), absence(component, raw)),
-                Stream.concat(Stream.of(own), jackson.texts("JsonAlias").stream())
+                Stream.concat(Stream.of(own, annotated), jackson.texts("JsonAlias").stream())
                         .filter(other -> !other.equals(name))
                         .distinct()
                         .toList(),
-                jackson.flag("JsonIgnore")
-                        || ofRecord.texts("JsonIgnoreProperties").contains(name),
+                ignored,
+                javaName || !ignored,
                 jackson.text("JsonInclude")
                         .or(() -> ofRecord.text("JsonInclude"))
+                        .filter(any -> !javaName)
                         .orElse(""),
                 jackson.text("JsonPropertyDescription").orElse(""));
     }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.BeanProperty;
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 
@@ -17,17 +18,16 @@ import java.util.List;
 public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean preserving) {
 
     /** The schema, with a description and rules over the whole object. */
-    public JsonObject tree(String description, List<SchemaRule> rules) {
-        return tree(description, rules, true);
+    public JsonObject tree(String description, List<SchemaRule> rules, JavaNames names) {
+        return tree(description, rules, new TypeSchemas(names), true);
     }
 
     /** The schema of the objects that the codec writes: see {@link TypeSchemas#ofWrittenValues}. */
     public JsonObject treeOfWrittenValues() {
-        return tree("", List.of(), false);
+        return tree("", List.of(), TypeSchemas.ofWrittenValues(), false);
     }
 
-    private JsonObject tree(String description, List<SchemaRule> rules, boolean forServer) {
-        var schemas = forServer ? new TypeSchemas() : TypeSchemas.ofWrittenValues();
+    private JsonObject tree(String description, List<SchemaRule> rules, TypeSchemas schemas, boolean forServer) {
         var properties = new JsonObject();
         properties.add("apiVersion", text());
         properties.add("kind", text());
@@ -55,8 +55,8 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
     }
 
     /** The paths of fields that only earlier releases of this library put into the schema. No operator read them. */
-    public List<String> formerFields() {
-        var schemas = new TypeSchemas();
+    public List<String> formerFields(JavaNames names) {
+        var schemas = new TypeSchemas(names);
         schemas.of(kind.spec(), "spec");
         if (kind.status() != Void.class) {
             schemas.of(kind.status(), "status");

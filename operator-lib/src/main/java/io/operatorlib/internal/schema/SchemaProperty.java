@@ -6,6 +6,7 @@ import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.JacksonAnnotations;
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.RecordShape;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedType;
@@ -66,8 +67,8 @@ record SchemaProperty(
                 : ((Field) annotations).getAnnotatedType();
     }
 
-    static List<SchemaProperty> ofRecord(Type type) {
-        return RecordShape.of(type).components().stream()
+    static List<SchemaProperty> ofRecord(Type type, JavaNames names) {
+        return RecordShape.of(type, names).components().stream()
                 .map(component -> new SchemaProperty(
                         component.name(),
                         component.type(),

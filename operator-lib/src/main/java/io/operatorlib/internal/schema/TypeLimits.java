@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.custom.IntOrString;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import java.net.URI;
 import java.net.URL;
@@ -93,10 +94,13 @@ public final class TypeLimits {
     static void addForKeys(JsonObject map, Class<?> keys) {
         JsonObject values = Json.object(map, "additionalProperties");
         boolean visible = !values.toString().contains(SchemaDiff.PRESERVING);
-        if (visible && keys.isEnum() && !Codec.words(keys).isEmpty()) {
-            List<String> words = Codec.allWords(keys);
+        if (visible && keys.isEnum() && !Codec.words(keys, JavaNames.DEFAULT).isEmpty()) {
+            List<String> words = Codec.allWords(keys, JavaNames.DEFAULT);
             map.addProperty("maxProperties", words.size()); // bounds the estimated cost of the rule
-            keyRule(map, "k in " + Json.array(words), "one of " + String.join(", ", Codec.words(keys)));
+            keyRule(
+                    map,
+                    "k in " + Json.array(words),
+                    "one of " + String.join(", ", Codec.words(keys, JavaNames.DEFAULT)));
         } else if (visible && KEY_DIGITS.containsKey(keys)) {
             keyRule(map, "k.matches('^-?[0-9]{1," + KEY_DIGITS.get(keys) + "}$')", "an integer");
         }

@@ -19,6 +19,7 @@ import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.json.Fabric8Models;
 import io.operatorlib.internal.json.JacksonAnnotations;
 import io.operatorlib.internal.json.JacksonCheck;
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnionShape;
 import java.lang.reflect.AnnotatedElement;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,14 +129,29 @@ public final class TypeSchemas {
     private final List<String> computed = new ArrayList<>();
     private final Deque<Type> within = new ArrayDeque<>();
     private final Codec codec = Codec.SHARED;
+    private final List<Member> written = new ArrayList<>();
+    private final Map<String, Class<?>> enums = new LinkedHashMap<>();
     private final boolean forServer;
+    private final JavaNames names;
+
+    /** A property of the object at a path. */
+    record Member(String parent, SchemaProperty property) {
+        String path() {
+            return parent + "." + property.name();
+        }
+    }
 
     /** Generates the schemas of CRDs. */
     public TypeSchemas() {
-        this(true);
+        this(JavaNames.DEFAULT);
     }
 
-    private TypeSchemas(boolean forServer) {
+    TypeSchemas(JavaNames names) {
+        this(true, names);
+    }
+
+    private TypeSchemas(boolean forServer, JavaNames names) {
+        this.names = names;
         this.forServer = forServer;
     }
 
@@ -143,7 +160,7 @@ public final class TypeSchemas {
      * names that are only read: a property lists those under {@link #OTHER_NAMES}.
      */
     public static TypeSchemas ofWrittenValues() {
-        return new TypeSchemas(false);
+        return new TypeSchemas(false, JavaNames.DEFAULT);
     }
 
     /**
@@ -165,6 +182,16 @@ public final class TypeSchemas {
      */
     public List<String> computed() {
         return List.copyOf(computed);
+    }
+
+    /** The properties met so far that the codec writes, except those of Kubernetes' models, which vary with its version. */
+    List<Member> members() {
+        return written;
+    }
+
+    /** The enums met so far, by their paths. */
+    Map<String, Class<?>> enums() {
+        return enums;
     }
 
     private JsonObject schema(Type type, String path) {
@@ -194,8 +221,9 @@ public final class TypeSchemas {
             return schema;
         }
         if (raw.isEnum()) {
+            enums.put(path, raw);
             JsonObject schema = schema(String.class, path);
-            schema.add("enum", Json.array(forServer ? Codec.allWords(raw) : Codec.words(raw)));
+            schema.add("enum", Json.array(forServer ? Codec.allWords(raw, names) : Codec.words(raw, names)));
             return schema;
         }
         if (raw == Object.class || JsonElement.class.isAssignableFrom(raw)) {
@@ -227,9 +255,9 @@ public final class TypeSchemas {
             return schema;
         }
         if (raw.isRecord()) {
-            return object(raw, SchemaProperty.ofRecord(type), path);
+            return object(raw, SchemaProperty.ofRecord(type, names), path);
         }
-        if (raw.getName().startsWith("io.kubernetes.client.")) {
+        if (isModel(raw)) {
             return object(raw, SchemaProperty.ofModel(type), path);
         }
         if (Attributes.mayHave(raw) && !raw.getName().startsWith("java.")) {
@@ -347,7 +375,10 @@ public final class TypeSchemas {
                 ignored(member, at).ifPresent(property -> properties.add(member.name(), property));
             } else {
                 properties.add(member.name(), property(member, at));
-                otherNames(member, properties, at);
+                addOtherNames(member, properties);
+            }
+            if (isWritten(member) && properties.has(member.name()) && !isModel(raw) && !Fabric8Models.includes(raw)) {
+                written.add(new Member(path, member));
             }
         }
         schema.add("properties", properties);
@@ -369,41 +400,33 @@ public final class TypeSchemas {
         return schema;
     }
 
-    /** The API server would prune a stored field whose name the schema lacks. */
-    private void otherNames(SchemaProperty member, JsonObject properties, String path) {
-        JsonObject schema = properties.getAsJsonObject(member.name());
-        if (member.otherNames().isEmpty()) {
-            return;
-        }
-        // the codec must recognize the default, to which the API server would add the inner defaults
-        JsonElement value = Json.at(schema, "default");
-        boolean objects = value instanceof JsonObject || (value instanceof JsonArray items && !items.isEmpty());
-        if (objects && schema.toString().contains("\"properties\"")) {
-            throw new IllegalArgumentException(path + " has an object as its default, and the further names "
-                    + member.otherNames() + " through Jackson's annotations: give it one name with Gson's"
-                    + " @SerializedName. Earlier releases of the library stored it under the name of the component");
-        }
-        if (!forServer) {
-            schema.add(OTHER_NAMES, Json.array(member.otherNames()));
-            return;
-        }
-        for (String name : member.otherNames()) {
-            JsonObject other = schema.deepCopy();
-            other.remove("default");
-            other.addProperty("description", "Deprecated: use " + member.name() + ".");
-            properties.add(name, other);
+    private static boolean isModel(Class<?> raw) {
+        return raw.getName().startsWith("io.kubernetes.client.");
+    }
+
+    private boolean isWritten(SchemaProperty member) {
+        return !member.ignored() || names.include(member.annotations());
+    }
+
+    private void addOtherNames(SchemaProperty member, JsonObject properties) {
+        if (forServer) {
+            OtherNames.add(member, properties);
+        } else if (!member.otherNames().isEmpty()) {
+            Json.object(properties, member.name()).add(OTHER_NAMES, Json.array(member.otherNames()));
         }
     }
 
     /** Earlier releases of this library stored an ignored component, if its type has a schema. A spec keeps it. */
     private Optional<JsonObject> ignored(SchemaProperty member, String path) {
-        if (ofStatus(path) || !forServer) {
+        if (!isWritten(member) && (ofStatus(path) || !forServer)) {
             computed.add(path);
             return Optional.empty();
         }
         try {
             JsonObject schema = property(member, path);
-            schema.addProperty("description", "Deprecated: do not set it.");
+            if (!isWritten(member)) {
+                schema.addProperty("description", OtherNames.IGNORED);
+            }
             return Optional.of(schema);
         } catch (IllegalArgumentException noSchema) {
             return Optional.empty();

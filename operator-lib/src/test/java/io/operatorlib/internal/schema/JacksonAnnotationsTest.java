@@ -1,8 +1,11 @@
 package io.operatorlib.internal.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
@@ -18,21 +21,23 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.Kind;
-import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.JacksonCheck;
 import io.operatorlib.internal.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
-/** Jackson's annotations are honoured or refused, and what was stored while they were ignored is still read. */
+/** Jackson's annotations are honoured or reported, and what was stored while they were ignored is still read. */
 class JacksonAnnotationsTest {
     enum Policy {
         @JsonProperty("IfNotPresent")
@@ -173,7 +178,13 @@ class JacksonAnnotationsTest {
             @JsonProperty("other") @Default("{}") Inner inner) {}
 
     @Test
-    void whatIsNotHonouredIsRefusedWithAdvice() {
+    void whatIsNotHonouredCausesOneWarningWithAdvice() {
+        var logger = (Logger) LoggerFactory.getLogger(JacksonCheck.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.WARN);
         Map.of(
                         Nested.class,
                                 "@JsonUnwrapped on Flat.inner is not supported in this form: declare the components",
@@ -183,12 +194,42 @@ class JacksonAnnotationsTest {
                         Computed.class, "@JsonProperty on Computed.twice",
                         Typed.class, "@JsonTypeInfo on Typed",
                         Value.class, "@JsonProperty on Value.name")
-                .forEach((type, message) -> assertThatThrownBy(() -> kind(type))
-                        .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining(message));
-        for (Class<?> type : List.of(Swapped.class, DefaultedObject.class)) {
-            assertThatThrownBy(() -> Crd.hub(kind(type))).hasMessageContaining("with Gson's @SerializedName");
+                .forEach((type, message) -> {
+                    kind(type);
+                    kind(type);
+                    assertThat(log.list)
+                            .as(message)
+                            .filteredOn(line -> line.getFormattedMessage().contains(message))
+                            .hasSize(1);
+                });
+        logger.detachAppender(log);
+    }
+
+    enum Grade {
+        LOW;
+
+        @JsonValue
+        int number() {
+            return 1;
         }
+    }
+
+    @Test
+    void namesThatCannotBeHonouredLeaveTheJavaNames() {
+        assertThat(Codec.SHARED.encode(new Swapped("x", "y"))).isEqualTo(Json.parse("{a: x, b: y}"));
+        assertThat(Codec.SHARED.decode(Swapped.class, Json.parse("{a: x, b: y}")))
+                .isEqualTo(new Swapped("x", "y"));
+        assertThat(Codec.SHARED.encode(Grade.LOW).getAsString()).isEqualTo("LOW");
+    }
+
+    @Test
+    void theDefaultOfARenamedObjectHidesNoValueUnderEitherName() {
+        var properties = Json.object(new TypeSchemas().of(DefaultedObject.class, "spec"), "properties");
+
+        assertThat(Json.at(properties, "other", "default")).isNull();
+        assertThat(Json.at(properties, "inner", "default")).isEqualTo(Json.parse("{}"));
+        assertThat(Codec.SHARED.decode(DefaultedObject.class, Json.parse("{other: {n: 2}, inner: {n: 1}}")))
+                .isEqualTo(new DefaultedObject(new Inner(2)));
     }
 
     private static Kind<?, ?> kind(Class<?> spec) {

@@ -1,11 +1,15 @@
 package io.operatorlib.enginetests.plans;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -14,7 +18,7 @@ import testsupport.Programs;
 /** Ordinary situations of a plan, on a real API server. Each has a namespace of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
-class PlanCasesIT implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases {
+class PlanCasesIT implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases, NameCases {
     private KubeApiServerProcess server;
     private Workshop shop;
     private int number;
@@ -32,6 +36,20 @@ class PlanCasesIT implements AdoptionCases, OwnerCases, FieldCases, StatusCases,
     @Override
     public Workshop shop() {
         return shop;
+    }
+
+    /** Only here, because the API server for tests has its OpenAPI documents only over HTTP. */
+    @Test
+    void anOperatorThatMayNotReadItsCrdKeepsItsNames() {
+        var kind = storeWithJavaNames("Hidden");
+        var document = ApiRequest.of(ApiRequest.Method.GET, "/openapi/v3/apis/" + kind.apiVersion());
+        shop.await(
+                "the schema is published",
+                () -> server.api().send(document).text().contains("Hidden"));
+        shop.forbid("customresourcedefinitions");
+        shop.start(NameCases.reporting(kind, "url-1"));
+
+        assertThat(awaitStatus(kind, "url-1")).isEqualTo(NameCases.statusWithJavaNames("url-1"));
     }
 
     @AfterEach

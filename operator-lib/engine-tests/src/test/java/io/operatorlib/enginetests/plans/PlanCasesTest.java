@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Ordinary situations of a plan, on the API server for tests. */
-class PlanCasesTest implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases {
+class PlanCasesTest implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases, NameCases {
     private final Workshop shop = Workshop.simulated();
 
     @Override

@@ -72,6 +72,7 @@ final class Workshop implements AutoCloseable {
     private final Scheduler scheduler;
     private final List<RunningOperator> running = new ArrayList<>();
     private final List<ApiRequest> writes = new CopyOnWriteArrayList<>();
+    private final List<String> forbidden = new CopyOnWriteArrayList<>();
     private volatile Predicate<ApiRequest> trap = any -> false;
 
     private Workshop(@Nullable Sim sim, KubeApi api, Scheduler scheduler, String namespace) {
@@ -108,6 +109,11 @@ final class Workshop implements AutoCloseable {
     }
 
     void start(Operator operator) {
+        await("the operator is ready", launch(operator)::ready);
+    }
+
+    /** Starts an operator, which need not become ready. */
+    RunningOperator launch(Operator operator) {
         int count = running.size();
         Operator here = operator.namespaces(List.of(namespace));
         if (sim == null) {
@@ -115,9 +121,24 @@ final class Workshop implements AutoCloseable {
         } else {
             sim.process("operator-" + count, this::watched, ports -> running.add(here.start(ports.environment())));
         }
-        await(
-                "the operator is ready",
-                () -> running.size() > count && running.get(count).ready());
+        await("the operator has started", () -> running.size() > count);
+        return running.get(count);
+    }
+
+    /** Stops the operators. */
+    void stop() {
+        var stopped = new CopyOnWriteArrayList<Boolean>();
+        for (RunningOperator operator : running) {
+            scheduler.fork("stop", () -> {
+                try {
+                    stopped.add(operator.stop(DEADLINE));
+                } catch (InterruptedException e) {
+                    stopped.add(false);
+                }
+            });
+        }
+        await("the operators have stopped", () -> stopped.size() == running.size());
+        assertThat(stopped).doesNotContain(false);
     }
 
     private KubeApi watched() {
@@ -130,7 +151,9 @@ final class Workshop implements AutoCloseable {
                         trap = any -> false;
                     }
                 }
-                return api.send(request);
+                return forbidden.stream().anyMatch(request.path()::contains)
+                        ? ApiResponse.of(403, "{}")
+                        : api.send(request);
             }
 
             @Override
@@ -138,6 +161,11 @@ final class Workshop implements AutoCloseable {
                 return api.watch(request);
             }
         };
+    }
+
+    /** Refuses the operator's requests for a resource, such as {@code pods}. */
+    void forbid(String resource) {
+        forbidden.add("/" + resource);
     }
 
     /** Does something once, just before the operator's next write to a path with this end arrives. */
@@ -272,14 +300,8 @@ final class Workshop implements AutoCloseable {
     public void close() {
         if (sim != null) {
             sim.close();
-            return;
-        }
-        try {
-            for (RunningOperator operator : running) {
-                assertThat(operator.stop(DEADLINE)).isTrue();
-            }
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
+        } else {
+            stop();
         }
     }
 }

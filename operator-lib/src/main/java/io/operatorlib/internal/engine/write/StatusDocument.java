@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -82,6 +83,9 @@ final class StatusDocument {
      * @param status the fields of the plan, which may have conditions of their own; null if it has no status
      */
     void plan(@Nullable JsonObject status, List<Condition> conditions) {
+        if (status == null && FormerBehavior.CONDITIONS_REPLACE_THE_STATUS.isSelected()) {
+            status = new JsonObject();
+        }
         complete = status != null
                 || (!conditions.isEmpty()
                         && fields.keySet().stream().noneMatch(name -> !name.equals(GENERATION) && owners.wrote(name)));

@@ -1,0 +1,113 @@
+package io.operatorlib.enginetests.plans;
+
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** One program, with the meanings of either release. It needs a process of its own for its environment. */
+class FormerBehaviorIT {
+    @Test
+    void byDefaultTheLaterMeaningsHold() throws Exception {
+        assertThat(run(""))
+                .contains(
+                        "keys: [applied]",
+                        "phase: \"up\"",
+                        "status: [all_peers, phase, public_url] \"running\"",
+                        "bean: {\"account_id\":\"17\"}",
+                        "read: 1 2");
+    }
+
+    @Test
+    void theVariableSelectsTheEarlierMeanings() throws Exception {
+        assertThat(run("765abb2c"))
+                .contains(
+                        "keys: [applied, created]",
+                        "phase: null",
+                        "status: [allPeers, databaseId, phase, publicUrl] \"RUNNING\"",
+                        "bean: {\"accountId\":\"17\",\"etag\":\"v3\"}",
+                        "read: 1 2");
+    }
+
+    @Test
+    void aTypoInTheVariableStopsTheProgram() throws Exception {
+        assertThat(run("765abb2"))
+                .contains("is \"765abb2\": set it to 765abb2c")
+                .doesNotContain("keys:");
+    }
+
+    private static String run(String release) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var builder = new ProcessBuilder(
+                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Program.class.getName());
+        builder.environment().put("OPERATOR_LIB_COMPATIBILITY", release);
+        try (var output = builder.redirectErrorStream(true).start().getInputStream()) {
+            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    static final class Account {
+        @JsonProperty("account_id")
+        String accountId = "17";
+
+        @JsonIgnore
+        String etag = "v3";
+    }
+
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] args) {
+            try (var shop = Workshop.simulated()) {
+                createThenApplyWithoutStatus(shop);
+                writeAnnotatedValues(shop);
+            }
+        }
+
+        private static void createThenApplyWithoutStatus(Workshop shop) {
+            shop.start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
+                var map = new V1ConfigMap().metadata(seen.ownedMeta("a")).putDataItem(text(seen), "1");
+                return seen.owned(V1ConfigMap.class).isEmpty()
+                        ? Plan.of(Status.of("up")).create(map)
+                        : Plan.<Status>withoutStatus()
+                                .apply(map)
+                                .condition(Condition.ready(false, "Stopped", "no server"));
+            }));
+            shop.declare("a", "created");
+            shop.declare("a", "applied");
+            System.out.println("keys: "
+                    + new TreeSet<>(Json.object(shop.get(MAPS, "a"), "data").keySet()));
+            System.out.println("phase: " + Json.at(shop.get(APPS, "a"), "status", "phase"));
+        }
+
+        private static void writeAnnotatedValues(Workshop shop) {
+            var kind = NameCases.kind("Fresh", NameCases.AnnotatedStatus.class);
+            shop.start(NameCases.reporting(kind, "url-1").crd(Crd.hub(kind)));
+            shop.create(KindRef.of(kind), "{'metadata':{'name':'a'},'spec':{}}");
+            NameCases cases = () -> shop;
+            JsonObject status = cases.awaitStatus(kind, "url-1");
+            System.out.println("status: " + new TreeSet<>(status.keySet()) + " " + status.get("phase"));
+            System.out.println("bean: " + Codec.SHARED.encode(new Account()));
+            System.out.println("read: " + Codec.SHARED.decode(Account.class, "{\"accountId\":\"1\"}").accountId + " "
+                    + Codec.SHARED.decode(Account.class, "{\"account_id\":\"2\"}").accountId);
+        }
+    }
+}

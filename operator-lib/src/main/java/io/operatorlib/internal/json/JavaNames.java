@@ -1,0 +1,31 @@
+package io.operatorlib.internal.json;
+
+import io.operatorlib.internal.compat.FormerBehavior;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Selects the components and enums that are written as if they had none of Jackson's annotations, as release 765abb2c wrote
+ * all of them. Jackson's names are still read.
+ *
+ * @param selected accessors of components, and classes of enums
+ */
+public record JavaNames(boolean all, Set<AnnotatedElement> selected) {
+    /** None, unless the process has the {@linkplain FormerBehavior#JAVA_NAMES_ARE_WRITTEN former behavior}. */
+    public static final JavaNames DEFAULT = new JavaNames(false, Set.of());
+
+    public static final JavaNames ALL = new JavaNames(true, Set.of());
+
+    /** Selects further elements. */
+    public JavaNames plus(Collection<AnnotatedElement> elements) {
+        var both = new HashSet<>(selected);
+        both.addAll(elements);
+        return new JavaNames(all, Set.copyOf(both));
+    }
+
+    public boolean include(AnnotatedElement element) {
+        return all || selected.contains(element) || FormerBehavior.JAVA_NAMES_ARE_WRITTEN.isSelected();
+    }
+}

@@ -1,0 +1,156 @@
+package io.operatorlib.internal.schema;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.Kind;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.JavaNames;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.RecordShape;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the schema that a cluster has for a kind with the kind's Java types. */
+public final class InstalledSchema {
+    /** Finding them takes as long as generating a schema, and a simulation starts its operator thousands of times. */
+    private static final LoadingCache<Kind<?, ?>, List<Renamed>> RENAMED =
+            CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(InstalledSchema::findRenamed));
+
+    private final Kind<?, ?> kind;
+    private final Map<String, JsonObject> byPath = new HashMap<>();
+
+    /** A component or an enum that Jackson's annotations change, and how a schema without that change is recognized. */
+    private record Renamed(String path, AnnotatedElement element, Predicate<InstalledSchema> hasJavaName) {}
+
+    /** Indexes the schema of a whole object. */
+    public InstalledSchema(Kind<?, ?> kind, JsonObject schema) {
+        this.kind = kind;
+        List.of("spec", "status").forEach(part -> index(part, Json.at(schema, "properties", part)));
+    }
+
+    /** The schema of the kind's version in a CRD; one without fields if the CRD lacks that version. */
+    public static InstalledSchema inCrd(Kind<?, ?> kind, JsonObject crd) {
+        return new InstalledSchema(
+                kind,
+                Json.objects(crd, "spec", "versions").stream()
+                        .filter(version -> Json.text(version, "name").equals(kind.version()))
+                        .map(version -> Json.object(version, "schema", "openAPIV3Schema"))
+                        .findFirst()
+                        .orElseGet(JsonObject::new));
+    }
+
+    private void index(String path, @Nullable JsonElement element) {
+        if (element instanceof JsonObject schema) {
+            byPath.put(path, schema);
+            Json.object(schema, "properties").asMap().forEach((name, inner) -> index(path + "." + name, inner));
+            index(path + "[]", schema.get("items"));
+            index(path + "{}", schema.get("additionalProperties"));
+        }
+    }
+
+    /** Tells whether the names that are written for a kind depend on its installed schema. */
+    public static boolean decidesNames(Kind<?, ?> kind) {
+        return !RENAMED.getUnchecked(kind).isEmpty();
+    }
+
+    /** The components and enums that this schema has under their Java names instead of Jackson's, each with its path. */
+    public Map<AnnotatedElement, String> findJavaNames() {
+        var found = new LinkedHashMap<AnnotatedElement, String>();
+        for (Renamed each : RENAMED.getUnchecked(kind)) {
+            if (each.hasJavaName().test(this)) {
+                found.putIfAbsent(each.element(), each.path());
+            }
+        }
+        return found;
+    }
+
+    /** The names that fit this schema. */
+    public JavaNames names() {
+        return JavaNames.DEFAULT.plus(findJavaNames().keySet());
+    }
+
+    /**
+     * The fields of the status that the API server would drop. The conditions and the generation do not count: the library
+     * writes them again at each reconcile, and works with CRDs of other generators that have no place for them.
+     */
+    public List<String> findMissingStatusFields() {
+        return inspect(kind, names()).members().stream()
+                .filter(member -> member.path().matches("status\\.(?!(conditions|observedGeneration)\\b).*"))
+                .filter(member -> !byPath.containsKey(member.path()) && prunes(member.parent()))
+                .map(TypeSchemas.Member::path)
+                .toList();
+    }
+
+    private boolean prunes(String path) {
+        JsonObject schema = byPath.get(path);
+        return schema != null && !Json.flag(schema, SchemaDiff.PRESERVING) && !schema.has("additionalProperties");
+    }
+
+    private static TypeSchemas inspect(Kind<?, ?> kind, JavaNames names) {
+        var schemas = new TypeSchemas(names);
+        for (var part : List.of(Map.entry("spec", kind.spec()), Map.entry("status", kind.status()))) {
+            try {
+                schemas.of(part.getValue(), part.getKey());
+            } catch (IllegalArgumentException noSchema) {
+                // only a kind that has a Crd needs one; the members up to this point are known
+            }
+        }
+        return schemas;
+    }
+
+    private static List<Renamed> findRenamed(Kind<?, ?> kind) {
+        TypeSchemas plain = inspect(kind, JavaNames.ALL);
+        var renamed = new ArrayList<Renamed>();
+        for (TypeSchemas.Member member : plain.members()) {
+            SchemaProperty property = member.property();
+            if ((property.ignored() || !property.otherNames().isEmpty())
+                    && property.annotations() instanceof Method accessor) {
+                RecordShape.of(accessor.getDeclaringClass(), JavaNames.DEFAULT).components().stream()
+                        .filter(annotated -> annotated.accessor().equals(accessor))
+                        .filter(annotated ->
+                                !annotated.written() || !annotated.name().equals(property.name()))
+                        .forEach(annotated -> renamed.add(
+                                new Renamed(member.path(), accessor, schema -> schema.hasJavaName(member, annotated))));
+            }
+        }
+        plain.enums().forEach((path, type) -> {
+            if (!Codec.words(type, JavaNames.ALL).equals(Codec.words(type, JavaNames.DEFAULT))) {
+                renamed.add(new Renamed(path, type, schema -> schema.hasJavaWords(path, type)));
+            }
+        });
+        return List.copyOf(renamed);
+    }
+
+    private boolean hasJavaName(TypeSchemas.Member member, RecordShape.Component annotated) {
+        JsonObject java = byPath.get(member.path());
+        if (java == null || !annotated.written()) {
+            return java != null && !Json.text(java, "description").equals(OtherNames.IGNORED);
+        }
+        JsonObject jackson = byPath.get(member.parent() + "." + annotated.name());
+        return jackson == null
+                || Json.text(jackson, "description")
+                        .equals(OtherNames.describe(member.property().name()));
+    }
+
+    /** A generated schema lists the words that are written before those that are only read. */
+    private boolean hasJavaWords(String path, Class<?> type) {
+        JsonArray java = Json.array(Codec.words(type, JavaNames.ALL));
+        JsonArray jackson = Json.array(Codec.words(type, JavaNames.DEFAULT));
+        return Json.list(byPath.getOrDefault(path, new JsonObject()), "enum").stream()
+                .filter(word -> java.contains(word) != jackson.contains(word))
+                .findFirst()
+                .map(java::contains)
+                .orElse(false);
+    }
+}

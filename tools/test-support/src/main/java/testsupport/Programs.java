@@ -108,7 +108,7 @@ public final class Programs {
         return program.orElseThrow();
     }
 
-    private static List<Path> find(String program, String script, String... options) {
+    static List<Path> find(String program, String script, String... options) {
         var command = new ArrayList<>(List.of(Checkout.file("tools/" + script).toString()));
         command.addAll(List.of(options));
         Found found = FOUND.computeIfAbsent(command, Programs::run);

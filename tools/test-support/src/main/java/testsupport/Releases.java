@@ -1,0 +1,72 @@
+package testsupport;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The earlier releases, as {@code tools/compatibility/releases.txt} lists them. */
+public final class Releases {
+    /** The environment variable that selects the meanings of an earlier release. */
+    public static final String COMPATIBILITY = "OPERATOR_LIB_COMPATIBILITY";
+
+    /**
+     * One release.
+     *
+     * @param environment the variables that its programs need with today's library
+     */
+    public record Release(String commit, String name, Map<String, String> environment) {
+        /**
+         * The built checkout, which tests must not change. The first call on a machine builds it. It starts a script, so
+         * a class named {@code *Test} cannot call it. Without git history, it ends the test as {@link Prerequisites} does.
+         */
+        public Path checkout() {
+            return Programs.find("the release " + name, "compatibility/build-release", commit)
+                    .get(0);
+        }
+
+        /** The value of {@code java -cp} for this release's {@code io.operatorlib.etcd.EtcdOperator}. */
+        public String etcdOperatorClassPath() {
+            Path target = checkout().resolve("etcd-operator/target");
+            return target + "/*" + File.pathSeparator + target + "/lib/*";
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private Releases() {}
+
+    /** All releases, oldest first. */
+    public static List<Release> all() {
+        try {
+            return Files.readAllLines(Checkout.file("tools/compatibility/releases.txt")).stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> line.strip().split("\\s+"))
+                    .map(columns -> new Release(
+                            columns[0], columns[1], columns.length > 2 ? Map.of(COMPATIBILITY, columns[2]) : Map.of()))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The newest release. */
+    public static Release last() {
+        List<Release> all = all();
+        return all.get(all.size() - 1);
+    }
+
+    /** The release with this short name. */
+    public static Release named(String name) {
+        return all().stream()
+                .filter(release -> release.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " is none of the releases " + all()));
+    }
+}

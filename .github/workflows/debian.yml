@@ -43,6 +43,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # the tests build the earlier releases from git history
+          fetch-depth: 0
       # git trusts only a checkout of its own user. Pods of other users must be able to read the programs in the cache.
       - run: |
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
@@ -70,7 +72,7 @@ jobs:
           path: |
             /root/.m2/repository
             /var/cache/operatorlib
-          key: debian-${{ inputs.name }}-${{ hashFiles('**/pom.xml', 'tools/*-binaries', 'tools/conda-program', 'tools/*-server') }}
+          key: debian-${{ inputs.name }}-${{ hashFiles('**/pom.xml', 'tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}
       - name: ${{ inputs.command }}
         run: |
           read -ra command <<< "$COMMAND"

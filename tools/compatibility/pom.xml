@@ -14,6 +14,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.10.1</asm.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <!-- programs written against earlier versions use names that are deprecated now, and keep working -->
     <lint.deprecation>-deprecation</lint.deprecation>
   </properties>
@@ -82,6 +83,30 @@
       <scope>test</scope>
     </dependency>
 
+    <!-- for the releases' tests, whose own version would not fit today's opentelemetry-api -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>${japicmp.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- the releases' tests run on this class path, and must get the version that users get -->
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>guava</artifactId>
+        </exclusion>
+        <!-- only for reports in XML -->
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-analysis</artifactId>
@@ -93,7 +118,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- runs the program as it was compiled against an earlier version -->
+    <!-- runs the tests of earlier releases -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -25,7 +25,7 @@ enum Artifact {
         this.root = root;
     }
 
-    /** @param kind what the file lists, or nothing for signatures */
+    /** @param kind what the file lists */
     Recorded recorded(String kind) {
         return Recorded.in(Path.of("api", id + kind + ".txt"));
     }

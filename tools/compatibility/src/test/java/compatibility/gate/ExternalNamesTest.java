@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.Condition;
 import io.operatorlib.Plan;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ class ExternalNamesTest {
                 .filter(name -> !isTestTool(artifact) || isOfProgram(artifact, name))
                 .collect(toCollection(TreeSet::new));
         names.addAll(Inputs.of(artifact));
-        artifact.recorded(".names").check(names, names, Map.of());
+        artifact.recorded(".names").check(names);
     }
 
     private static Artifact owner(String metric) {

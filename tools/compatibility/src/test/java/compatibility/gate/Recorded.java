@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -45,62 +44,14 @@ final class Recorded {
         }
     }
 
-    static Recorded of(Collection<String> lines) {
-        return new Recorded(Path.of("sample.txt"), lines);
-    }
-
-    /**
-     * Checks lines that are never replaced: all that were recorded have to hold.
-     *
-     * @param holding all that holds today
-     * @param today what is to be recorded of it
-     * @param demands lines of today that ask something of users' programs, each with those by which it concerns them
-     */
-    void check(Set<String> holding, Collection<String> today, Map<String, List<String>> demands) {
-        SortedSet<String> all = new TreeSet<>(lines);
-        all.addAll(added(today));
-        update(breaks(holding, today, demands), all);
-    }
-
-    /** What keeps users from a new version; empty when nothing does. */
-    List<String> breaks(Set<String> holding, Collection<String> today, Map<String, List<String>> demands) {
-        TypeVariables before = new TypeVariables(lines);
-        TypeVariables after = new TypeVariables(today);
-        Set<String> recorded = before.numbered(lines);
-        Set<String> held = after.numbered(holding);
-        List<String> breaks = new ArrayList<>();
-        for (String line : lines) {
-            if (!held.contains(before.numbered(line))) {
-                breaks.add("gone or changed: " + line + similar(line, today));
-            }
-        }
-        for (String line : added(today)) {
-            if (after.numbered(demands.getOrDefault(line, List.of())).stream().anyMatch(recorded::contains)) {
-                breaks.add("asks more of users' programs than before: " + line);
-            }
-        }
-        return breaks;
-    }
-
-    private List<String> added(Collection<String> today) {
-        Set<String> recorded = new TypeVariables(lines).numbered(lines);
-        TypeVariables after = new TypeVariables(today);
-        return today.stream()
-                .filter(line -> !recorded.contains(after.numbered(line)))
-                .toList();
-    }
-
-    /** What stands in the line's place today. */
-    private String similar(String line, Collection<String> today) {
-        return added(today).stream()
-                .filter(each -> subject(each).equals(subject(line)))
-                .map(each -> "\n      today: " + each)
-                .collect(Collectors.joining());
-    }
-
-    /** The type or member that the line is about. */
-    private static String subject(String line) {
-        return line.split("[ (:]", 2)[0];
+    /** Checks lines that are never replaced: all that were recorded have to hold. */
+    void check(SortedSet<String> today) {
+        update(
+                lines.stream()
+                        .filter(line -> !today.contains(line))
+                        .map(line -> "gone or changed: " + line)
+                        .toList(),
+                today);
     }
 
     /**

@@ -1,14 +1,13 @@
-package compatibility.gate;
+package compatibility.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,8 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BreakingChangesTest {
     private record Change(String name, String before, String after) {
         /** Public types are nested, since a source file can have only one of its own. */
-        private static String source(String types) {
-            return "public interface Api { " + types + " }";
+        private String source(String types) {
+            return "package " + itsPackage() + "; import java.util.*; import java.io.*; import java.lang.annotation.*;"
+                    + " public interface Api { " + types + " }";
         }
 
         private String itsPackage() {
@@ -126,6 +126,24 @@ class BreakingChangesTest {
                         "type variables change places",
                         "interface A<S, T> { S a(T t); }",
                         "interface A<T, S> { S a(T t); }"),
+                // harmless, but japicmp compares the names
+                change(
+                        "type variables get other names",
+                        "interface A<S, T extends List<S>> { <R> R a(S s, T t, List<? super R> r); }",
+                        "interface A<X, S extends List<X>> { <T> T a(X s, S t, List<? super T> r); }"),
+                change(
+                        "a method returns another type variable",
+                        "interface A<S, T> { S a(); }",
+                        "interface A<S, T> { T a(); }"),
+                change(
+                        "a supertype gets another type argument",
+                        "interface A extends List<String> {}",
+                        "interface A extends List<Long> {}"),
+                change(
+                        "a class gets a protected abstract method",
+                        "abstract class A {}",
+                        "abstract class A { protected abstract void a(); }"),
+                change("a type is gone", "class A {}", ""),
                 change("a type gets a parameter", "class A {}", "class A<T> {}"),
                 change("a type parameter gets a bound", "class A<T> {}", "class A<T extends Number> {}"),
                 change(
@@ -167,10 +185,6 @@ class BreakingChangesTest {
 
     private static Stream<Change> compatible() {
         return Stream.of(
-                change(
-                        "type variables get other names",
-                        "interface A<S, T extends List<S>> { <R> R a(S s, T t, List<? super R> r); }",
-                        "interface A<X, S extends List<X>> { <T> T a(X s, S t, List<? super T> r); }"),
                 change(
                         "a method moves to a public supertype",
                         "class B {} class A extends B { public void a() {} }",
@@ -216,6 +230,7 @@ class BreakingChangesTest {
                         "one of two abstract methods gets a default",
                         "interface A { void a(); void b(); void c(); }",
                         "interface A { void a(); void b(); default void c() { a(); } }"),
+                // SealedTypesTest refuses the subtype
                 change(
                         "a sealed interface gets a method and a subtype",
                         "sealed interface A {} record B() implements A {}",
@@ -247,25 +262,30 @@ class BreakingChangesTest {
         return new Change(name, before, after);
     }
 
-    private static Samples before;
-    private static Samples after;
+    private static List<String> found;
 
     @BeforeAll
-    static void compile(@TempDir Path folder) throws IOException {
-        Map<String, String> old = new HashMap<>();
-        Map<String, String> today = new HashMap<>();
-        Stream.concat(breaking(), compatible()).forEach(each -> {
-            old.put(each.itsPackage(), Change.source(each.before()));
-            today.put(each.itsPackage(), Change.source(each.after()));
-        });
-        before = new Samples(folder.resolve("before"), old);
-        after = new Samples(folder.resolve("after"), today);
+    static void compare(@TempDir Path folder) throws Exception {
+        found = ApiComparison.findBreaks(
+                List.of(build(folder.resolve("before"), Change::before)),
+                List.of(build(folder.resolve("after"), Change::after)),
+                List.of());
     }
 
-    @AfterAll
-    static void close() throws IOException {
-        before.close();
-        after.close();
+    /** One jar for all cases, because a compiler takes longer to start than to work. */
+    private static Path build(Path folder, Function<Change, String> types) throws IOException {
+        for (Change change : Stream.concat(breaking(), compatible()).toList()) {
+            Path source =
+                    Files.createDirectories(folder.resolve(change.itsPackage())).resolve("Api.java");
+            Files.writeString(source, change.source(types.apply(change)));
+        }
+        Javac.compile(List.of(folder), List.of(folder), folder);
+        Path jar = Path.of(folder + ".jar");
+        int exitCode = java.util.spi.ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "cf", jar.toString(), "-C", folder.toString(), ".");
+        assertThat(exitCode).isZero();
+        return jar;
     }
 
     @ParameterizedTest
@@ -281,7 +301,8 @@ class BreakingChangesTest {
     }
 
     private static List<String> breaks(Change change) {
-        PublicApi today = after.api(change.itsPackage());
-        return Recorded.of(before.api(change.itsPackage()).lines).breaks(today.holding, today.lines, today.demands);
+        return found.stream()
+                .filter(line -> line.startsWith(change.itsPackage() + "."))
+                .toList();
     }
 }

@@ -86,6 +86,20 @@ record Suite(Release release, String module, List<Path> own, List<Path> librarie
                         .toList());
     }
 
+    /** Copies this package, and a quiet log for a suite that configures none. Logback complains of a second file. */
+    private Path copyRunner(Path copy) throws IOException {
+        Path classes = Checkout.file("tools/compatibility/target/test-classes");
+        Path folder = Files.createDirectories(copy.resolve("compatibility/releases"));
+        for (Path file : Jars.files(classes.resolve("compatibility/releases"), 1)) {
+            Files.copy(file, folder.resolve(file.getFileName()));
+        }
+        String logging = "logback-test.xml";
+        if (own.stream().noneMatch(entry -> Files.exists(entry.resolve(logging)))) {
+            Files.copy(classes.resolve(logging), copy.resolve(logging));
+        }
+        return copy;
+    }
+
     /**
      * Runs tests against today's jars in a JVM of their own, and fails unless each passes.
      *
@@ -101,7 +115,7 @@ record Suite(Release release, String module, List<Path> own, List<Path> librarie
                 .getParent();
         List<Path> classPath = new ArrayList<>(own);
         classPath.addAll(upgradedLibraries());
-        classPath.add(Checkout.file("tools/compatibility/target/test-classes"));
+        classPath.add(copyRunner(folder.resolve("target/runner")));
         var command = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-ea",

@@ -84,6 +84,8 @@
     <!-- a library sets the name that its jar has on the module path -->
     <module.name/>
 
+    <!-- of the images that -Pimage builds -->
+    <image.architecture>${os.arch}</image.architecture>
     <!-- true in the modules that are not published -->
     <maven.deploy.skip>false</maven.deploy.skip>
 
@@ -314,6 +316,18 @@
   </build>
 
   <profiles>
+    <!-- Java and images have different names for this architecture. -->
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <image.architecture>arm64</image.architecture>
+      </properties>
+    </profile>
     <!-- Tests that -Dtest selects print to the console, and run even if they are @LargeOnly. -->
     <profile>
       <id>selected-tests</id>

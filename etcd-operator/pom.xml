@@ -240,14 +240,13 @@
   </build>
 
   <profiles>
-    <!-- The image, made without a container engine: docs/etcd-operator/install.md -->
+    <!-- The image, made without a container engine: docs/etcd-operator/image.md -->
     <profile>
       <id>image</id>
       <properties>
         <image.name>localhost/etcd-operator:${project.version}</image.name>
         <!-- buildTar: an archive in target; build: pushed to the registry that the name says -->
         <image.goal>buildTar</image.goal>
-        <image.architecture>amd64</image.architecture>
         <image.folder>${project.build.directory}/image</image.folder>
       </properties>
       <build>
@@ -284,6 +283,7 @@
                   <arguments>
                     <argument>${java.home}</argument>
                     <argument>${image.folder}</argument>
+                    <argument>${image.architecture}</argument>
                   </arguments>
                 </configuration>
               </execution>

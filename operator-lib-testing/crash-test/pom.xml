@@ -110,7 +110,7 @@
                 <configuration>
                   <!-- the same Java runtime and C libraries as in the etcd operator's image -->
                   <executable>${project.basedir}/../../etcd-operator/src/image/runtime</executable>
-                  <commandlineArgs>"${java.home}" "${project.build.directory}/image"</commandlineArgs>
+                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
@@ -129,6 +129,12 @@
             <configuration>
               <from>
                 <image>scratch</image>
+                <platforms>
+                  <platform>
+                    <os>linux</os>
+                    <architecture>${image.architecture}</architecture>
+                  </platform>
+                </platforms>
               </from>
               <to>
                 <image>localhost/crash-test:${project.version}</image>

@@ -6,6 +6,9 @@ refuse() { # refuse LINE...
   exit 1
 }
 
+# Prints the architecture by the name that images and Kubernetes use.
+machine_architecture() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
+
 require_java() { # require_java COMMAND
   local program version javac=${JAVA_HOME:+$JAVA_HOME/bin/}javac
   for program in "$javac" mvn; do

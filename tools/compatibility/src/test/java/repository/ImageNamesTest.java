@@ -20,8 +20,8 @@ import testsupport.Checkout;
  */
 class ImageNamesTest {
     /** One of our images with a registry and a tag, or as the value of a field, where no registry means Docker Hub. */
-    private static final Pattern IMAGE = Pattern.compile(
-            "(?<![\\w./-])[\\w-]+\\.[\\w./:-]+/OURS:[\\w$]|image: \"?([\\w./:-]+/)?OURS\\b"
+    private static final Pattern IMAGE =
+            Pattern.compile("(?<![\\w./-])[\\w-]+\\.[\\w./:-]+/OURS:[\\w$]|image: \"?([\\w./:-]+/)?OURS\\b"
                     .replace("OURS", "(etcd-operator|postgres-operator|postgres-instance|crash-test)"));
 
     /** Nobody can register these names (RFC 2606). */

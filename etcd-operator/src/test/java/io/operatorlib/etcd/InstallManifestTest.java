@@ -60,8 +60,7 @@ final class InstallManifestTest {
                   - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
                   containers: [{name: etcd-operator, resources: {requests: {cpu: 250m}}}]
                 """).get(0));
-        var shipped =
-                KubeYaml.read(Files.readString(INSTALL).replaceAll("localhost/etcd-operator:[-\\w.]+", "any"));
+        var shipped = KubeYaml.read(Files.readString(INSTALL).replaceAll("localhost/etcd-operator:[-\\w.]+", "any"));
         try (var etcd = new JetcdEtcd()) {
             String generated = EtcdOperator.elected(etcd)
                     .installation(Installation.defaults().podTemplate(pod))

@@ -248,6 +248,11 @@ metadata:
   namespace: postgres-operator
 spec:
   replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: "25%"
+      maxUnavailable: "25%"
   selector:
     matchLabels:
       app: postgres-operator

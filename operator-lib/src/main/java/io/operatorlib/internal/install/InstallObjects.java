@@ -66,7 +66,10 @@ final class InstallObjects {
     /** The Deployment, without the variable for the watched namespaces. */
     JsonObject deployment() {
         JsonObject spec = tree("replicas: " + options.replicas());
-        if (!operator.elected()) {
+        if (operator.elected()) {
+            // Kubernetes' defaults. Unless the manifest owns them, they stay and forbid a later change to Recreate.
+            spec.add("strategy", tree("type: RollingUpdate\nrollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}"));
+        } else {
             // a rolling update would let the old and the new pod reconcile at once
             spec.add("strategy", tree("type: Recreate"));
         }

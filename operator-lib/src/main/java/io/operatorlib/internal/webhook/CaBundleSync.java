@@ -1,10 +1,12 @@
 package io.operatorlib.internal.webhook;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.KubeApi;
@@ -53,13 +55,39 @@ final class CaBundleSync {
             JsonObject live = found.get();
             JsonObject wanted = Json.object(Json.parse(crd.convertedBy(webhook).json()), "spec", "conversion");
             if (!hasSpokes(crd, live) || same(Json.object(live, "spec", "conversion"), wanted)) {
+                disown(live);
                 continue;
             }
-            client.mergePatch(CRDS, key, patch(live, wanted), fieldManager);
+            disown(client.mergePatch(CRDS, key, patch(live, wanted), fieldManager));
             LOG.info("the webhook and its CA bundle were written crd={}", crd.name());
             state = State.WRITTEN;
         }
         return state;
+    }
+
+    /**
+     * Gives up the ownership of what the webhook has written. An owned CA bundle would stay when the owner of the CRD applies
+     * one without a webhook, and the API server would refuse the result.
+     */
+    private void disown(JsonObject live) {
+        List<JsonObject> entries = Json.objects(live, "metadata", "managedFields");
+        var others = new JsonArray();
+        entries.stream()
+                .filter(entry -> !Json.text(entry, "manager").equals(fieldManager)
+                        || !Json.text(entry, "operation").equals("Update")
+                        || Json.at(entry, "fieldsV1", "f:spec", "f:conversion") == null)
+                .forEach(others::add);
+        if (others.size() == entries.size() || others.isEmpty()) {
+            return;
+        }
+        JsonObject metadata = Json.with(new JsonObject(), "managedFields", others);
+        metadata.addProperty("resourceVersion", Json.resourceVersion(live));
+        try {
+            client.mergePatch(CRDS, Json.key(live), Json.with(new JsonObject(), "metadata", metadata), fieldManager);
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            // conversions work all the same, and the next check tries again
+            LOG.debug("the CA bundle still has an owner crd={}", Json.key(live), e);
+        }
     }
 
     private static boolean hasSpokes(Crd crd, JsonObject live) {

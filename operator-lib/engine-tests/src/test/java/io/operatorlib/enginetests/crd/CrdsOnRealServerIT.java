@@ -43,6 +43,16 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    void aCrdWithoutAWebhookIsAppliedOverOneWithACaBundle() throws Exception {
+        new ManifestsOfTwoReleases(server.api()).dropTheWebhook(scheduler);
+    }
+
+    @Test
+    void aDeploymentWithoutLeaderElectionIsAppliedOverOneWithIt() {
+        new ManifestsOfTwoReleases(server.api()).dropLeaderElection();
+    }
+
+    @Test
     void noChangeThatIsCalledSafeBreaksAnObject() {
         CrdChangesTest.judge("kube-apiserver", server.api(), scheduler);
     }

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
@@ -111,6 +112,26 @@ public final class Crd {
      */
     public Crd release(String text) {
         return with(settings.withRelease(Release.of(text)));
+    }
+
+    /**
+     * Sets the revision of the schema, which starts at 1 and rises with each change. {@code CrdRevisions} of the test kit
+     * checks that. A revision makes rollbacks safe:
+     *
+     * <ul>
+     *   <li>The operator leaves a CRD of a higher revision as it is. Between equal ones, {@link #release(String)} decides.
+     *   <li>It does not reconcile a resource whose spec sets fields of a higher revision, or has lost fields under an older
+     *       CRD. The condition {@code Reconciled} names them.
+     *   <li>The CRD has the annotations that keep Argo CD, Flux and Helm from deleting it.
+     * </ul>
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Crd revision(int number) {
+        if (number < 1) {
+            throw new IllegalArgumentException("schema revisions start at 1, not at " + number);
+        }
+        return with(settings.withRevision(number));
     }
 
     /**
@@ -244,6 +265,10 @@ public final class Crd {
         return settings.adopting();
     }
 
+    int schemaRevision() {
+        return settings.revision();
+    }
+
     Optional<Release> release() {
         return settings.release();
     }
@@ -270,11 +295,17 @@ public final class Crd {
     private JsonObject derived() {
         var metadata = new JsonObject();
         metadata.addProperty("name", name());
-        settings.release().ifPresent(of -> {
-            var annotations = new JsonObject();
-            annotations.addProperty(RELEASE, of.text());
+        var annotations = new JsonObject();
+        settings.release().ifPresent(of -> annotations.addProperty(RELEASE, of.text()));
+        if (settings.revision() != SchemaRevision.NONE) {
+            annotations.addProperty(SchemaRevision.ANNOTATION, String.valueOf(settings.revision()));
+            annotations.addProperty("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
+            annotations.addProperty("kustomize.toolkit.fluxcd.io/prune", "disabled");
+            annotations.addProperty("helm.sh/resource-policy", "keep");
+        }
+        if (!annotations.isEmpty()) {
             metadata.add("annotations", annotations);
-        });
+        }
         var manifest = new JsonObject();
         manifest.addProperty("apiVersion", "apiextensions.k8s.io/v1");
         manifest.addProperty("kind", "CustomResourceDefinition");

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * <h2>Limits</h2>
  *
- * <p>An object that another client writes while the CRD is incomplete loses the missing fields. Without the permission to
- * read the CRD nothing is followed.
+ * <p>An object that another client writes while the CRD is incomplete loses the missing fields; with a
+ * {@link Crd#revision}, the operator reports that. Without the permission to read the CRD nothing is followed.
  */
 public final class CrdFollower {
     /** An uninstallation deletes the CRDs first, and the operator itself within this time. */
@@ -168,10 +168,11 @@ public final class CrdFollower {
             return new Known(own, true);
         }
         boolean first = known.needed().isEmpty();
-        if (first && policy == CrdPolicy.APPLY) {
+        boolean newer = live.newerThan(crd) && live.serves(crd.kind().version());
+        if (first && !newer && policy == CrdPolicy.APPLY) {
             return new Known(own, false);
         }
-        if (first || (live.newerThan(crd) && live.serves(crd.kind().version()))) {
+        if (first || newer) {
             return new Known(live.json(), true);
         }
         return new Known(

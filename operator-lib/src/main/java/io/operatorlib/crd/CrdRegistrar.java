@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <h2>Limits</h2>
  *
  * <p>Waits at most {@link #TIMEOUT} for one CRD, then throws. Releases can be compared only if the CRDs have a
- * {@link Crd#release(String)}.
+ * {@link Crd#revision} or a {@link Crd#release(String)}.
  */
 public final class CrdRegistrar {
     /** An API server establishes a CRD within seconds. One that is starting needs about half a minute. */
@@ -126,11 +126,11 @@ public final class CrdRegistrar {
         LiveCrd live = seen.get();
         crd = crd.withNamesOf(live);
         CrdCompatibility report = CrdCompatibility.between(live.json(), crd);
-        if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsReleaseUpdate(crd))) {
+        if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsAnnotations(crd))) {
             return seen;
         }
         if (live.newerThan(crd)) {
-            keepExisting(crd, "it is of a newer release, " + live.release().orElseThrow(), serves(live, crd));
+            keepExisting(crd, "it is of a newer release, " + live.origin(), serves(live, crd));
             return seen;
         }
         if (policy != CrdPolicy.APPLY || !client.mayWrite(crd)) {

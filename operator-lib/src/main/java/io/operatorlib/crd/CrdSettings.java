@@ -1,5 +1,6 @@
 package io.operatorlib.crd;
 
+import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.List;
 import java.util.Optional;
 import org.immutables.value.Value;
@@ -16,6 +17,11 @@ abstract class CrdSettings {
     abstract Optional<ConversionWebhook> conversion();
 
     abstract Optional<Release> release();
+
+    @Value.Default
+    int revision() {
+        return SchemaRevision.NONE;
+    }
 
     @Value.Default
     boolean adopting() {

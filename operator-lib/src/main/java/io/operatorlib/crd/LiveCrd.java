@@ -2,9 +2,12 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A CRD as the API server stores it. */
 record LiveCrd(JsonObject json) {
@@ -15,20 +18,35 @@ record LiveCrd(JsonObject json) {
         return Release.readable(text) ? Optional.of(Release.of(text)) : Optional.empty();
     }
 
-    /** Tells whether this CRD was written by a later release than that of the given one. */
+    /** Its release and its revision, for messages. */
+    String origin() {
+        long revision = SchemaRevision.of(json);
+        return Stream.concat(
+                        release().map(Release::text).stream(),
+                        revision == SchemaRevision.NONE ? Stream.empty() : Stream.of("schema revision " + revision))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Tells whether this CRD comes after the given one: by revision if they have different ones, else by release. */
     boolean newerThan(Crd crd) {
+        long revision = SchemaRevision.of(json);
+        if (revision != SchemaRevision.NONE && revision != crd.schemaRevision()) {
+            return revision > crd.schemaRevision();
+        }
         return release().isPresent()
                 && crd.release()
                         .filter(ours -> release().get().compareTo(ours) > 0)
                         .isPresent();
     }
 
-    /** Tells whether the release annotation is missing, or older than the release of the given CRD. */
-    boolean needsReleaseUpdate(Crd crd) {
-        return crd.release()
-                .filter(ours ->
-                        release().filter(known -> known.compareTo(ours) >= 0).isEmpty())
-                .isPresent();
+    /** Tells whether the revision or the release is missing, or older than that of the given CRD. */
+    boolean needsAnnotations(Crd crd) {
+        return SchemaRevision.of(json) < crd.schemaRevision()
+                || crd.release()
+                        .filter(ours -> release()
+                                .filter(known -> known.compareTo(ours) >= 0)
+                                .isEmpty())
+                        .isPresent();
     }
 
     List<JsonObject> versions() {

@@ -1,10 +1,14 @@
 package io.operatorlib.internal.engine;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdFollower;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -33,6 +37,7 @@ final class FollowedCrds {
     private final Scheduler scheduler;
     private final Caches caches;
     private final Map<KindRef, State> states = new ConcurrentHashMap<>();
+    private final Map<KindRef, SpecGuard> guards = new ConcurrentHashMap<>();
     private final List<Scheduler.Task> tasks = new ArrayList<>();
 
     /**
@@ -51,6 +56,14 @@ final class FollowedCrds {
     /** Starts to follow the registered CRDs, each in a thread of its own. */
     synchronized void start(KubeApi api, CrdRegistration registration) {
         for (Crd crd : registration.crds()) {
+            JsonObject own = Json.parse(crd.json());
+            if (SchemaRevision.of(own) != SchemaRevision.NONE) {
+                crd.versions()
+                        .forEach(version -> guards.put(
+                                KindRef.of(version.kind()),
+                                new SpecGuard(
+                                        new KubeClient(api), own, version.kind().version())));
+            }
             var follower = new CrdFollower(
                     api,
                     scheduler,
@@ -107,6 +120,11 @@ final class FollowedCrds {
     /** Tells whether an object of this kind can be written without loss. */
     boolean complete(KindRef kind) {
         return Optional.ofNullable(states.get(kind)).map(State::complete).orElse(true);
+    }
+
+    /** The guard of the specs of a kind; empty unless the operator has its CRD, with a revision. */
+    Optional<SpecGuard> guard(KindRef kind) {
+        return Optional.ofNullable(guards.get(kind));
     }
 
     /** What people have to solve. */

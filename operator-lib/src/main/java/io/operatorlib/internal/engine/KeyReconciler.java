@@ -122,8 +122,10 @@ final class KeyReconciler<S, T> {
         }
         attempt.begin("Observe");
         Optional<Snapshot<S, T>> snapshot;
+        Optional<Failure> held;
         try {
             snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown);
+            held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
         } catch (ApiException | KubeApi.NoReplyException e) {
@@ -135,7 +137,11 @@ final class KeyReconciler<S, T> {
         }
         state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());
-        return reconcile(attempt, snapshot.get());
+        return held.isPresent() ? withoutPlan(attempt, held.get()) : reconcile(attempt, snapshot.get());
+    }
+
+    private Optional<SpecGuard> guard() {
+        return context.crds.guard(state.observer.primary());
     }
 
     private ReconcileResult reconcile(ReconcileAttempt attempt, Snapshot<S, T> from) throws InterruptedException {
@@ -284,6 +290,7 @@ final class KeyReconciler<S, T> {
         state.outcomes.forget(key);
         settled.forget(key);
         status.forget(key);
+        guard().ifPresent(guard -> guard.forget(key));
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);
         context.events.forget(state.observer.primary(), key);

@@ -25,6 +25,12 @@ public record Failure(String step, String reason, String message, Duration atLea
     /** The reason of a reconcile that took too long. */
     public static final String DEADLINE = "DeadlineExceeded";
 
+    /** The reason for a spec that sets fields of a later schema revision. */
+    public static final String UNKNOWN_FIELDS = "UnknownFields";
+
+    /** The reason for a spec that has lost fields without an edit. */
+    public static final String SPEC_PRUNED = "SpecPruned";
+
     /**
      * For a refusal that would be repeated in the same words until something changes. A change of an observed object
      * starts an attempt earlier than this. The cause of the refusal may also change without an event, for example in a
@@ -45,6 +51,11 @@ public record Failure(String step, String reason, String message, Duration atLea
 
     public Failure(String step, String reason, String message) {
         this(step, reason, message, Duration.ZERO);
+    }
+
+    /** A failure that lasts until something observed has changed. */
+    public static Failure untilChanged(String step, String reason, String message) {
+        return new Failure(step, reason, message, UPON_CHANGE);
     }
 
     /** Tells whether a retry is useless until something observed has changed. */

@@ -47,7 +47,7 @@ public final class FailureCauses {
                     "Http401",
                     "Http408",
                     "Http429" -> Cause.UNAVAILABLE;
-            case "Undecodable", "WatchFailed" -> Cause.UNDECODABLE;
+            case "Undecodable", "WatchFailed", Failure.UNKNOWN_FIELDS, Failure.SPEC_PRUNED -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;

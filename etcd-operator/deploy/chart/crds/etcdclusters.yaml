@@ -4,6 +4,10 @@ metadata:
   name: etcdclusters.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.2.0-SNAPSHOT"
+    operatorlib.io/schema-revision: "1"
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    helm.sh/resource-policy: keep
 spec:
   group: etcd.database.coreos.com
   names:

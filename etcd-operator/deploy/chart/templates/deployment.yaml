@@ -10,6 +10,11 @@ metadata:
 spec:
   # one replica reconciles; the other one keeps its caches up to date and takes over
   replicas: {{ .Values.replicas }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 25%
   selector:
     matchLabels:
       app: etcd-operator

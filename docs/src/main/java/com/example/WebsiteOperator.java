@@ -101,6 +101,7 @@ public final class WebsiteOperator {
     static Operator operator() {
         return Operator.named("website-operator")
                 .crd(Crd.hub(KIND)
+                        .revision(2)
                         .printerColumn("Title", ".spec.title")
                         .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status"))
                 .controller(Controller.of(KIND)

@@ -51,7 +51,7 @@ final class Definitions {
             Kind.of("demo.operatorlib.io", "v1", "Shop", ShopSpec.class, ShopStatus.class);
 
     static final Crd DEFINITION = Crd.hub(SHOP)
-            .release("1.4.0")
+            .revision(4)
             .shortNames("sh")
             .categories("all")
             .printerColumn("Ready", ".status.ready", "integer")
@@ -84,7 +84,7 @@ final class Definitions {
 
     // region two-versions
     static final Crd BOTH = DEFINITION
-            .release("1.5.0")
+            .revision(5)
             .spoke(CrdVersion.of(OLD_SHOP).preservingUnknown())
             .convertedBy(ConversionWebhook.service("shops", "shop-operator", 443, "/convert"));
     // endregion

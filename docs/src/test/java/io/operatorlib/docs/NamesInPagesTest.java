@@ -45,6 +45,7 @@ class NamesInPagesTest {
             "restart",
             "all-namespaces",
             "create-namespace",
+            "reset-then-reuse-values",
             "etcd-cafile",
             "etcd-certfile",
             "etcd-keyfile",

@@ -7,18 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.operatorlib.Installation;
 import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.etcd.internal.operator.CustomResources;
+import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.yaml.KubeYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import testsupport.Checkout;
@@ -26,25 +24,43 @@ import testsupport.Checkout;
 /** The install manifest against the code. */
 final class InstallManifestTest {
     private static final Path INSTALL = Path.of("deploy/install.yaml");
+    private static final Path OPERATOR = Path.of("deploy/base/operator.yaml");
     private static final Path PAGE = Checkout.file("docs/etcd-operator/install.md");
     private static final Path CHARTS_DEFINITIONS = Path.of("deploy/chart/crds");
 
+    private static final String HEAD = """
+            # The etcd operator with its namespace and its CRDs, for a first installation: kubectl apply --server-side -f install.yaml
+            # Upgrade and uninstall with base/operator.yaml: deleting the CRDs of this file deletes all etcd clusters.
+            # Generated from that file and the operator's types: mvn test -Dtest=InstallManifestTest -Dmanifest.write=true
+            apiVersion: v1
+            kind: Namespace
+            metadata:
+              name: etcd-operator
+            """;
+
+    @Test
+    void aChangedSchemaHasANewRevision() {
+        try (var etcd = new JetcdEtcd()) {
+            CrdRevisions.verify(EtcdOperator.elected(etcd), Path.of("crd-revisions.txt"));
+        }
+    }
+
     @Test
     void theDefinitionsAreThoseThatTheCodePrints() throws IOException {
-        var documents = List.of(Files.readString(INSTALL).split("(?m)^---\n"));
-        var others = documents.stream().filter(text -> !isDefinition(text)).toList();
+        String whole = String.join(
+                "---\n",
+                HEAD,
+                String.join("---\n", definitions()),
+                Files.readString(OPERATOR).replaceFirst("(#.*\n)+", ""));
         if (Boolean.getBoolean("manifest.write")) {
-            var all = new ArrayList<>(others);
-            all.addAll(1, definitions());
-            Files.writeString(INSTALL, String.join("---\n", all));
+            Files.writeString(INSTALL, whole);
             for (String definition : definitions()) {
                 Files.writeString(chartsFile(definition), definition);
             }
-            return;
         }
-        assertThat(documents.stream().filter(InstallManifestTest::isDefinition).toList())
-                .as("update them: mvn test -Dtest=InstallManifestTest -Dmanifest.write=true")
-                .isEqualTo(definitions());
+        assertThat(INSTALL)
+                .as("update it: mvn test -Dtest=InstallManifestTest -Dmanifest.write=true")
+                .hasContent(whole);
         for (String definition : definitions()) {
             assertThat(chartsFile(definition)).hasContent(definition);
         }
@@ -98,23 +114,11 @@ final class InstallManifestTest {
     }
 
     @Test
-    void thePageUninstallsEverythingButTheDefinitionsAndTheNamespace() throws IOException {
-        var section = Files.readString(PAGE).split("## Uninstall", -1)[1].split("```", -1)[1];
-        var deleted = Pattern.compile("[a-z]+/[-a-z]+")
-                .matcher(section)
-                .results()
-                .map(found -> found.group())
-                .toList();
-        var installed = new ArrayList<String>();
-        for (Object document : new Yaml().loadAll(Files.readString(INSTALL))) {
-            if (document instanceof Map<?, ?> object) {
-                String kind = String.valueOf(object.get("kind")).toLowerCase(Locale.ROOT);
-                installed.add(kind + "/" + ((Map<?, ?>) requireNonNull(object.get("metadata"))).get("name"));
-            }
-        }
-        installed.removeIf(
-                name -> name.startsWith("customresourcedefinition/") || name.equals("namespace/etcd-operator"));
-        assertThat(deleted).containsExactlyInAnyOrderElementsOf(installed);
+    void theOperatorsManifestHasNothingWhoseDeletionDeletesEtcdClusters() throws IOException {
+        assertThat(KubeYaml.read(Files.readString(OPERATOR)))
+                .map(object -> String.valueOf(object.get("kind")))
+                .contains("Deployment")
+                .doesNotContain("CustomResourceDefinition", "Namespace");
     }
 
     @Test
@@ -170,9 +174,5 @@ final class InstallManifestTest {
             }
         }
         return rules;
-    }
-
-    private static boolean isDefinition(String document) {
-        return document.contains("kind: CustomResourceDefinition\n");
     }
 }

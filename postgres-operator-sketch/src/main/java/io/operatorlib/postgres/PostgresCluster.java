@@ -46,6 +46,7 @@ public final class PostgresCluster {
     // endregion
 
     public static final Crd CRD = Crd.hub(WHOLE)
+            .revision(1)
             .description("A PostgreSQL primary and its streaming replicas.")
             .shortNames("pg")
             .printerColumn("Instances", ".spec.instances", "integer")

@@ -2,6 +2,7 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.testing.CrdRevisions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class PostgresInstallationTest {
     private static final Path SHIPPED = Path.of("deploy/install.yaml");
+
+    @Test
+    void aChangedSchemaHasANewRevision() {
+        CrdRevisions.verify(
+                PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>())),
+                Path.of("crd-revisions.txt"));
+    }
 
     @Test
     void theShippedManifestIsTheGeneratedOne() throws IOException {

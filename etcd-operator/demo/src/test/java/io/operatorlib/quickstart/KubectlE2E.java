@@ -50,6 +50,6 @@ class KubectlE2E {
     private static String uninstall() throws Exception {
         String page = Files.readString(BuildOutput.file("docs/etcd-operator/install.md"));
         String section = page.substring(page.indexOf("## Uninstall"));
-        return section.split("```(sh)?\n", -1)[1];
+        return "cd '" + BuildOutput.file(".") + "'\n" + section.split("```(sh)?\n", -1)[1];
     }
 }

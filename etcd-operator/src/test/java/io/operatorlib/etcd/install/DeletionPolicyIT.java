@@ -10,7 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Checkout;
 import testsupport.Programs;
+import testsupport.Releases;
 
 /** The admission policy for {@code spec.deletionProtection} on a real kube-apiserver, without an operator. */
 @Timeout(600)
@@ -39,6 +41,8 @@ final class DeletionPolicyIT {
             run(kubectl, at, "-nshop", "create", "-f", clusters).successful();
             until("Forbidden", kubectl, at, "-nshop", "delete", "etcdcluster/db", "--dry-run=server");
 
+            assertOlderCrdsAreRefused(kubectl, at);
+
             String refusal = "";
             for (String cascade : List.of("background", "foreground", "orphan")) {
                 refusal = run(kubectl, at, "-nshop", "delete", "etcdcluster/db", "--wait=false", "--cascade=" + cascade)
@@ -56,6 +60,21 @@ final class DeletionPolicyIT {
 
             run(kubectl, at, "-ndefault", "create", "-f", clusters).successful();
             run(kubectl, at, "delete", "crd", "--all", "--timeout=1m").successful();
+        }
+    }
+
+    private static void assertOlderCrdsAreRefused(Path kubectl, String at) throws Exception {
+        String refusal = "the installed CRD is newer";
+        String revision = "operatorlib.io/schema-revision";
+        until(refusal, kubectl, at, "annotate", "crd", "--all", revision + "-", "--dry-run=server");
+        run(kubectl, at, "annotate", "crd", "--all", "--overwrite", revision + "=1000")
+                .successful();
+        run(kubectl, at, "label", "crd", "--all", "team=storage").successful();
+        for (Path checkout : List.of(Checkout.ROOT, Releases.last().checkout())) {
+            Path crd = checkout.resolve("etcd-operator/deploy/chart/crds/etcdclusters.yaml");
+            assertThat(run(kubectl, at, "apply", "--server-side", "--force-conflicts", "-f", crd)
+                            .output())
+                    .contains(refusal);
         }
     }
 

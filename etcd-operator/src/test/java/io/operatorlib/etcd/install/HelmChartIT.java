@@ -229,6 +229,16 @@ final class HelmChartIT {
     }
 
     @Test
+    void theBaseHasTheObjectsOfTheManifestWithoutTheCrds() throws Exception {
+        var made = objects(run(Programs.kubernetes().resolve("kubectl"), "kustomize", DEPLOY.resolve("base"))
+                .successful());
+
+        assertThat(made).containsAll(objects(Files.readString(DEPLOY.resolve("base/operator.yaml"))));
+        assertThat(ofKind(made, "Namespace")).hasSize(1);
+        assertThat(ofKind(made, "CustomResourceDefinition")).isEmpty();
+    }
+
+    @Test
     void anOverlayMovesEveryObjectToAnotherNamespaceAndImage() throws Exception {
         Files.writeString(folder.resolve("kustomization.yaml"), """
                 resources: [%s]

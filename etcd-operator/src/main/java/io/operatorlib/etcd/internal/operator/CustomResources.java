@@ -23,12 +23,13 @@ public final class CustomResources {
     private static final String NAME_ADVICE = "metadata.name must be at most " + EtcdCluster.LONGEST_NAME
             + " characters, letters, digits and dashes, beginning with a letter: pods and Services are named after it";
 
-    /** The release of this build, for example {@code 1.4.0}. */
+    /** The release of this build, for example {@code 1.4.0}. Operators before 0.2.0 order CRDs by it alone. */
     private static final String RELEASE =
             ResourceBundle.getBundle("io.operatorlib.etcd.release").getString("release");
 
     /** The CRD of clusters with the stored version only. */
     public static final Crd CLUSTERS_TODAY = Crd.hub(ClusterSpec.KIND)
+            .revision(1)
             .description("A cluster of etcd.")
             .shortNames("etcd")
             .printerColumn("Size", ".spec.size", "integer")
@@ -45,8 +46,8 @@ public final class CustomResources {
                     .description("A cluster of etcd, as the CoreOS operator defined it.")
                     .rule(NAME_RULE, NAME_ADVICE));
 
-    public static final Crd BACKUPS = old(Backups.CRD, CrdVersion.of(BackupConversion.BACKUP_V1BETA2));
-    public static final Crd RESTORES = old(Restores.CRD, CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
+    public static final Crd BACKUPS = old(Backups.CRD.revision(1), CrdVersion.of(BackupConversion.BACKUP_V1BETA2));
+    public static final Crd RESTORES = old(Restores.CRD.revision(1), CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
 
     public static final List<Crd> ALL = List.of(CLUSTERS, BACKUPS, RESTORES);
 

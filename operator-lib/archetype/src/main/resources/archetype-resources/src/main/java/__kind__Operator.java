@@ -35,7 +35,7 @@ public final class ${kind}Operator {
 
     static Operator operator() {
         return Operator.named("${artifactId}")
-                .crd(Crd.hub(KIND))
+                .crd(Crd.hub(KIND).revision(1))
                 .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile(${kind}Operator::reconcile));
     }
 

@@ -6,8 +6,10 @@ import ${package}.${kind}Operator.${kind}Spec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Step;
+import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,12 @@ class ${kind}OperatorTest {
         var first = (Step.Apply) ${kind}Operator.reconcile(seen).steps().get(0);
         var page = ((V1ConfigMap) first.object()).getData().get("index.html");
         assertEquals("<h1>Hello</h1>\n<p>It works.</p>\n", page);
+    }
+
+    /** Rollbacks rely on the revision. The first run creates the file: commit it. */
+    @Test
+    void aChangedSchemaHasANewRevision() {
+        CrdRevisions.verify(${kind}Operator.operator(), Path.of("crd-revisions.txt"));
     }
 
     /** The whole operator, with an API server inside this JVM, in virtual time. */

@@ -65,6 +65,14 @@ class ScenarioTest {
     }
 
     @Test
+    void variablesWithoutQuotationMarksKeepTheirText() throws IOException {
+        Scenario scenario = read(FILE.replace(" {DEBUG: 1}", "\n  VERSION: 1.10\n  WINDOW: 12:30\n  MODE: 0755"));
+
+        assertThat(scenario.launch().environment())
+                .isEqualTo(Map.of("VERSION", "1.10", "WINDOW", "12:30", "MODE", "0755"));
+    }
+
+    @Test
     void aFileOfTheFirstReleaseIsRead() throws IOException {
         var manifests = List.of(new Manifest(
                 folder.resolve("objects/a.yaml"),

@@ -9,6 +9,7 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Search;
 import io.operatorlib.crashtest.internal.search.Trial;
+import io.operatorlib.internal.compat.FormerBehavior;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -92,6 +93,11 @@ public final class CrashTest {
     }
 
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
+        try {
+            FormerBehavior.areSelected(System.getenv()); // a typo ends the test before its first run
+        } catch (IllegalArgumentException e) {
+            return fail(String.valueOf(e.getMessage()));
+        }
         Scenario scenario = options.scenario(System.getenv());
         List<List<Fault>> only = options.only.stream().map(Fault::parse).toList();
         for (Fault fault : only.stream().flatMap(List::stream).toList()) {

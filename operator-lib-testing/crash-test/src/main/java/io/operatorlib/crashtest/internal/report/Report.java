@@ -140,6 +140,7 @@ public record Report(Scenario scenario, Results results, List<String> invocation
         List<Activity> runs =
                 results.baseline().runs().stream().map(RunResult::activity).toList();
         var lines = new LinkedHashSet<String>();
+        results.baseline().warning().ifPresent(warning -> lines.add("Warning: " + warning));
         runs.forEach(run ->
                 run.unsupported().forEach(request -> lines.add("Not supported by the test cluster: " + request)));
         runs.forEach(

@@ -8,6 +8,7 @@ import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Write;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.testing.internal.state.Expectation;
 import io.operatorlib.testing.internal.state.Field;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -127,14 +129,26 @@ public final class Baseline {
                     + " not done by then, add a wait to the step. If the result may vary, use --ignore.\n  "
                     + String.join("\n  ", disagreements());
         }
-        return ResourceStatus.unintendedFailure(scenario, shown)
+        return finalFailure()
+                .filter(any -> !FormerBehavior.FINAL_FAILURE_IS_A_WARNING.isSelected())
+                .map(failure -> failure + Logs.excerpt(shown.activity().log()))
+                .orElseGet(this::unexplainedRefusal);
+    }
+
+    /** What would be an obstacle, but for the former behavior that the user has selected. */
+    public Optional<String> warning() {
+        return FormerBehavior.FINAL_FAILURE_IS_A_WARNING.isSelected() && complete(shown())
+                ? finalFailure()
+                : Optional.empty();
+    }
+
+    private Optional<String> finalFailure() {
+        return ResourceStatus.unintendedFailure(scenario, shown())
                 .map(status ->
                         "without any fault, a resource ends in a failure, so the operator has not done its work. "
                                 + status
                                 + ". If that is intended, add after the step --wait \"%1$s\", or in a scenario file \"- wait: %1$s\"."
-                                        .formatted(status.asWait())
-                                + Logs.excerpt(shown.activity().log()))
-                .orElseGet(this::unexplainedRefusal);
+                                        .formatted(status.asWait()));
     }
 
     /** Without a wait, nothing shows that the operator can do its work without the refused request. */

@@ -6,6 +6,7 @@ import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -17,6 +18,8 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,6 +182,27 @@ public final class EtcdServer implements AutoCloseable {
                 .setRole("root")
                 .build());
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    /** The number of keys with a prefix that a user reads; an empty name is no user. */
+    long count(String prefix, String user, String password) {
+        var headers = new Metadata();
+        if (!user.isEmpty()) {
+            var login = AuthGrpc.newBlockingStub(channel)
+                    .withWaitForReady()
+                    .withDeadlineAfter(20, TimeUnit.SECONDS)
+                    .authenticate(AuthenticateRequest.newBuilder()
+                            .setName(user)
+                            .setPassword(password)
+                            .build());
+            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), login.getToken());
+        }
+        return keys().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .range(RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(prefix))
+                        .setRangeEnd(ByteString.copyFromUtf8(prefix + "~"))
+                        .build())
+                .getCount();
     }
 
     @Override

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
 import testsupport.Loopback;
@@ -38,8 +40,14 @@ final class RestoredSnapshotIT {
         return saved;
     }
 
-    /** Runs the three steps of a restore, as of a time, and starts etcd on the result. */
     private EtcdServer restored(int minor, Instant time, String... source) throws Exception {
+        var server = launchRestored(minor, time, source);
+        server.revision(); // waits until it serves
+        return server;
+    }
+
+    /** Runs the three steps of a restore, as of a time, and starts etcd on the result. */
+    private EtcdServer launchRestored(int minor, Instant time, String... source) throws Exception {
         String host = Loopback.host();
         var scratch = folder.resolve("scratch");
         var folders = List.of("--data-dir", folder.resolve(host).toString(), "--scratch", scratch.toString());
@@ -60,9 +68,7 @@ final class RestoredSnapshotIT {
                 .redirectOutput(log.toFile());
         assertThat(etcdutl.start().waitFor()).as(Files.readString(log)).isZero();
         step("finish", folders, "--revision", String.valueOf(time.toEpochMilli() * 1000));
-        var server = EtcdServer.launch(Programs.etcd(minor), folder, host);
-        server.revision(); // waits until it serves
-        return server;
+        return EtcdServer.launch(Programs.etcd(minor), folder, host);
     }
 
     private static void step(String name, List<String> folders, String... more) {
@@ -154,12 +160,12 @@ final class RestoredSnapshotIT {
         var store = folder.resolve("old");
         var own = Files.createDirectories(store.resolve("shop/db"));
         var time = Instant.parse("2030-01-01T00:00:00Z");
-        unpack(monday, own);
+        unpack("765abb2c", monday, own);
         try (var server = restored(minor, time, "--from", "file://" + store, "--cluster", "shop/db")) {
             assertThat(server.get("monday").getCount()).isOne();
             assertThat(server.get("tuesday").getCount()).isZero();
         }
-        unpack(tuesday, own);
+        unpack("765abb2c", tuesday, own);
         var newest = Run.snapshot("fetch", "--from=file://" + store, "--cluster=shop/db", "--into=" + own + "/new");
         assertThat(newest.reason()).isEqualTo("SnapshotAmbiguous");
         assertThat(newest.text("message")).contains("is not verified", monday, tuesday);
@@ -171,8 +177,37 @@ final class RestoredSnapshotIT {
         }
     }
 
-    private static void unpack(String name, Path into) throws IOException {
-        var stored = Checkout.file("etcd-operator/src/test/resources/snapshots/765abb2c");
+    /** The files are from backup Jobs in real clusters. {@code keys} has prefixes, each with the number of its keys. */
+    @ParameterizedTest
+    @CsvSource({
+        "765abb2c, 20261226T105210.528Z, shop, /shop/=20",
+        "765abb2c, 20261226T104548.349Z, '', /a/=100 /wednesday/=40 x=1",
+        "f42bc985, 20261227T235118.059Z-4f2779d6, shop, /shop/=20",
+        "f42bc985, 20261227T235308.258Z-9d2fd22c, '', /a/=100 /later/=20 /w/=520"
+    })
+    void backupsOfEarlierReleasesAreRestoredWithTheirKeysAndUsers(String release, String name, String user, String keys)
+            throws Exception {
+        var store = Files.createDirectories(folder.resolve("old"));
+        unpack(release, name, store);
+        try (var server = launchRestored(
+                6, Instant.parse("2030-01-01T00:00:00Z"), "--from", "file://" + store + "/" + name + ".db")) {
+            for (String expected : keys.split(" ", -1)) {
+                String prefix = expected.substring(0, expected.indexOf('='));
+                assertThat(prefix + "=" + server.count(prefix, user, "test-only"))
+                        .isEqualTo(expected);
+            }
+            var saved = Run.snapshot(
+                    user.isEmpty() ? Map.of() : Map.of("ETCDCTL_USER", "root:test-only"),
+                    "save",
+                    "--cluster=shop/db",
+                    "--endpoints=" + server.url(),
+                    "--target=file://" + folder);
+            assertThat(saved.result().toString()).contains("\"verified\":true");
+        }
+    }
+
+    private static void unpack(String release, String name, Path into) throws IOException {
+        var stored = Checkout.file("etcd-operator/src/test/resources/snapshots/" + release);
         Files.copy(stored.resolve(name + ".json"), into.resolve(name + ".json"));
         try (var in = new GZIPInputStream(Files.newInputStream(stored.resolve(name + ".db.gz")))) {
             Files.copy(in, into.resolve(name + ".db"));

@@ -1,0 +1,211 @@
+package io.operatorlib.etcd.internal.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Step;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.etcd.JetcdEtcd;
+import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.backup.Backups;
+import io.operatorlib.etcd.internal.backup.OperatorImage;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.operator.Controllers;
+import io.operatorlib.etcd.internal.operator.CustomResources;
+import io.operatorlib.etcd.internal.restore.Restoration;
+import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.restore.Restores;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.Caller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Today's operator on the objects that earlier releases have stored in real clusters. */
+final class StoredObjectsTest {
+    private static final OperatorImage IMAGE = OperatorImage.named("localhost/etcd-operator:today");
+
+    /** Each round stores one annotation that an earlier release did not have. */
+    private static final int ROUNDS = 6;
+
+    private final JetcdEtcd unusedEtcd = new JetcdEtcd();
+    private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
+
+    @AfterEach
+    void close() {
+        unusedEtcd.close();
+    }
+
+    static List<String> files() throws IOException {
+        try (var files = Files.walk(StoredObjects.FOLDER)) {
+            return files.map(file -> StoredObjects.FOLDER.relativize(file).toString())
+                    .filter(name -> name.endsWith(".gz"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void everyResourceKeepsItsFieldsInTheSchemaAndInTheJavaTypes(String file) throws IOException {
+        var stored = new StoredObjects(file);
+        var client = new KubeClient(ApiServer.create(new RealScheduler()).as(Caller.ADMIN));
+        for (Crd crd : List.of(CustomResources.CLUSTERS_TODAY, Backups.CRD, Restores.CRD)) {
+            client.create(
+                    KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+                    "",
+                    Json.parse(crd.json()),
+                    "test");
+            KindRef kind = KindRef.of(crd.kind());
+            for (JsonObject object : stored.ofKind(kind.kind())) {
+                JsonObject named = Json.with(
+                        object,
+                        "metadata",
+                        Json.parse("{name: " + Json.key(object).name() + "}"));
+                JsonObject served = client.mergePatch(
+                        kind, Json.key(client.create(kind, "default", named, "test")), "status", named, "test");
+                assertKept("spec", object.get("spec"), served.get("spec"));
+                assertKept("status", object.get("status"), served.get("status"));
+
+                var resource = Codec.SHARED.resource(crd.kind(), object);
+                JsonObject status = Json.object(object, "status").deepCopy();
+                List.of("conditions", "observedGeneration").forEach(status::remove); // the library adds them
+                assertKept("spec", object.get("spec"), Codec.SHARED.encode(resource.spec()));
+                assertKept("status", status, resource.status() == null ? null : Codec.SHARED.encode(resource.status()));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void everyRecordedTemplateIsReadWhole(String file) throws IOException {
+        List<String> templates = new StoredObjects(file)
+                .all.stream()
+                        .flatMap(object -> Stream.of(
+                                Json.text(object, "data", "template"),
+                                Json.text(object, "metadata", "annotations", "etcd.database.coreos.com/template")))
+                        .filter(text -> !text.isEmpty())
+                        .toList();
+
+        assertThat(templates).isNotEmpty();
+        templates.forEach(text -> assertKept(
+                "template",
+                Json.parse(text),
+                Json.parse(MemberTemplate.parse(text).json())));
+    }
+
+    private static void assertKept(String path, @Nullable JsonElement stored, @Nullable JsonElement read) {
+        if (stored instanceof JsonObject object) {
+            object.asMap()
+                    .forEach((name, value) ->
+                            assertKept(path + "." + name, value, read == null ? null : Json.at(read, name)));
+        } else if (stored != null && read != null && path.equals("spec.options.quotaBackendBytes")) {
+            assertThat(read.getAsString()).isEqualTo(stored.getAsString()); // a quantity, which is written as text
+        } else {
+            assertThat(read).as(path).isEqualTo(stored);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void everyClusterIsTakenOverWithoutARestart(String file) throws IOException {
+        var stored = new StoredObjects(file).withCertificates();
+        assertThat(stored.ofKind("EtcdCluster")).isNotEmpty();
+        for (JsonObject cluster : stored.ofKind("EtcdCluster")) {
+            for (int round = 0; round < ROUNDS; round++) {
+                for (Step step : changes(clusters, stored.observeServing(clusters, cluster))) {
+                    assertThat(step).isInstanceOfSatisfying(Step.Patch.class, patch -> {
+                        assertThat(patch.patch().keySet()).isSubsetOf("metadata", "data");
+                        stored.patch(patch);
+                    });
+                }
+            }
+            assertThat(changes(clusters, stored.observeServing(clusters, cluster)))
+                    .isEmpty();
+            assertThat(reason(stored, cluster)).isEqualTo(Reason.ALL_SERVING);
+
+            // nothing holds a restart back: an edit causes one
+            Json.object(cluster, "spec").add("resources", Json.parse("{requests: {cpu: 200m}}"));
+            assertThat(reason(stored, cluster)).isNotEqualTo(Reason.ALL_SERVING);
+        }
+    }
+
+    private Reason reason(StoredObjects stored, JsonObject cluster) {
+        var seen = stored.observeServing(clusters, cluster);
+        return ClusterReconciler.nextSteps(seen, MemberInventory.of(seen), IMAGE.in(seen), List.of())
+                .reason();
+    }
+
+    /** The steps of a plan without its applies, which every plan repeats. */
+    private static <S, T> List<Step> changes(Controller<S, T> controller, Observed<S, T> seen) {
+        return flatten(Objects.requireNonNull(controller.reconciler())
+                        .reconcile(seen)
+                        .steps())
+                .filter(step -> !(step instanceof Step.Apply))
+                .toList();
+    }
+
+    private static Stream<Step> flatten(List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"765abb2c/upgraded-and-restored.yaml.gz", "f42bc985/restored-and-undone.yaml.gz"})
+    void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
+        var stored = new StoredObjects(file).withCertificates();
+        var cluster =
+                stored.observeServing(clusters, stored.ofKind("EtcdCluster").get(0));
+        assertThat(cluster.watched(RestoreRequest.class))
+                .hasSameSizeAs(stored.ofKind("EtcdRestore"))
+                .allMatch(request ->
+                        Restoration.isFinished(BootstrapRecord.find(cluster).orElseThrow(), request));
+
+        var restores = Restores.controller(IMAGE);
+        for (JsonObject restore : stored.ofKind("EtcdRestore")) {
+            var seen = stored.observe(restores, restore).build();
+            assertThat(changes(restores, seen)).isEmpty();
+            assertKept(
+                    "status",
+                    Codec.SHARED.encode(seen.status().orElseThrow()),
+                    Codec.SHARED.encode(Objects.requireNonNull(Objects.requireNonNull(restores.reconciler())
+                            .reconcile(seen)
+                            .status())));
+        }
+    }
+
+    @Test
+    void aFinishedMaintenanceRequestIsRepeatedOnlyWithoutItsRecord() throws IOException {
+        var stored = new StoredObjects("f42bc985/new-fields.yaml.gz").withCertificates();
+        JsonObject cluster = stored.ofKind("EtcdCluster").get(0);
+        Json.object(cluster, "spec").remove("authentication"); // maintenance waits for the users
+        assertThat(changes(clusters, stored.observeServing(clusters, cluster)).toString())
+                .doesNotContain("moveLeaderAt");
+
+        Json.object(stored.find("ConfigMap", "db-latch").orElseThrow(), "metadata", "annotations")
+                .remove("etcd.database.coreos.com/requests");
+
+        assertThat(changes(clusters, stored.observeServing(clusters, cluster)).toString())
+                .contains("moveLeaderAt");
+    }
+}

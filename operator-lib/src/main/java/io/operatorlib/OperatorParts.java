@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.shard.ShardSettings;
+import io.operatorlib.internal.engine.versions.MigrationScope;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.kube.KindRef;
@@ -208,11 +209,16 @@ abstract class OperatorParts {
             OperatorEnvironment environment,
             CrdRegistration.Preparation preparation) {
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
+        var scope = new MigrationScope(
+                controllers(),
+                settings.namespaces(),
+                settings.namespaceLabels(),
+                conversion().map(ConversionServer::conversions).orElse(List.of()));
         Supplier<Engine> engines = () -> new Engine(
                 name(),
                 controllers(),
                 settings,
-                new CrdRegistration(crds(), name(), policy(), preparation),
+                new CrdRegistration(crds(), name(), policy(), preparation, scope),
                 environment);
         ShardSettings shard = settings.shard();
         return by == null

@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.PacedRequests;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -44,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * <h2>Limits</h2>
  *
  * <p>Objects are written one at a time. Each write is followed by a pause as long as the write took, and at least
- * {@link #SHORTEST_PAUSE}, so a busy server gets fewer requests. If the API server refuses an object, or the write
- * fails {@link #ATTEMPTS} times, the object is named and the run ends without shortening {@code status.storedVersions}.
+ * 5 ms, so a busy server gets fewer requests. If the API server refuses an object, or the write
+ * fails five times, the object is named and the run ends without shortening {@code status.storedVersions}.
  */
 public final class StorageMigration {
     /** The annotation is written once per page: often enough that little is repeated, rarely enough to be cheap. */
@@ -54,13 +55,6 @@ public final class StorageMigration {
     /** The time that several API servers may need until each uses the storage version of a changed CRD. */
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(5);
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(5);
-
-    /** With the pauses between them, the attempts take half a minute: a server that restarts is back by then. */
-    private static final int ATTEMPTS = 5;
-
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
-
     /** The number of objects that a report names: enough to see what they have in common. */
     private static final int MAX_NAMED = 20;
 
@@ -68,6 +62,7 @@ public final class StorageMigration {
 
     private final KubeClient client;
     private final Scheduler scheduler;
+    private final PacedRequests requests;
     private final String fieldManager;
 
     /**
@@ -87,6 +82,7 @@ public final class StorageMigration {
     public StorageMigration(KubeApi api, Scheduler scheduler, String fieldManager) {
         this.client = new KubeClient(api);
         this.scheduler = scheduler;
+        this.requests = new PacedRequests(scheduler);
         this.fieldManager = fieldManager;
     }
 
@@ -99,7 +95,7 @@ public final class StorageMigration {
         var tally = new Tally();
         String to = crd.kind().version();
         while (true) {
-            JsonObject live = withRetries(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
             boolean complete = stored(live).equals(List.of(to));
             if (complete || !storage(live).equals(to)) {
                 return tally.report(complete);
@@ -183,14 +179,14 @@ public final class StorageMigration {
                         ApiRequest.Method.GET, KindRef.of(crd.kind()).collection(""))
                 .with("limit", String.valueOf(PAGE));
         try {
-            return withRetries(() -> client.send(token.isEmpty() ? request : request.with("continue", token)));
+            return requests.send(() -> client.send(token.isEmpty() ? request : request.with("continue", token)));
         } catch (ApiException e) {
             if (token.isEmpty() || !e.expired()) {
                 throw e;
             }
             // Objects that were created since then have the new version, so a list of a later moment serves as well.
             String other = e.continuation();
-            return withRetries(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
+            return requests.send(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
         }
     }
 
@@ -203,20 +199,19 @@ public final class StorageMigration {
         emptyPatch.add("metadata", meta);
         long began = scheduler.nanoTime();
         try {
-            withRetries(() -> client.mergePatch(KindRef.of(crd.kind()), Json.key(object), emptyPatch, fieldManager));
+            requests.send(() -> client.mergePatch(KindRef.of(crd.kind()), Json.key(object), emptyPatch, fieldManager));
             return Optional.empty();
         } catch (ApiException e) {
             return e.conflict() || e.notFound() ? Optional.empty() : Optional.of(Json.key(object) + ": " + e.status());
         } finally {
-            var took = Duration.ofNanos(scheduler.nanoTime() - began);
-            scheduler.sleep(took.compareTo(SHORTEST_PAUSE) > 0 ? took : SHORTEST_PAUSE);
+            requests.pauseAfter(began);
         }
     }
 
     /** Reduces {@code status.storedVersions} to the new version. Returns false if the CRD has changed meanwhile. */
     private boolean shortenStoredVersions(ResourceKey key, MigrationProgress progress) throws InterruptedException {
         while (true) {
-            JsonObject live = withRetries(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
             if (MigrationProgress.beginning(live, progress.to()).generation() != progress.generation()) {
                 return false;
             }
@@ -228,7 +223,7 @@ public final class StorageMigration {
             patch.add("metadata", meta);
             patch.add("status", status);
             try {
-                withRetries(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch, fieldManager));
+                requests.send(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch, fieldManager));
                 return true;
             } catch (ApiException e) {
                 if (!e.conflict()) {
@@ -249,30 +244,6 @@ public final class StorageMigration {
         meta.add("annotations", annotations);
         var patch = new JsonObject();
         patch.add("metadata", meta);
-        withRetries(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
-    }
-
-    private interface Request {
-        JsonObject send();
-    }
-
-    /** Sends a request, and retries if the server is too busy or does not answer. */
-    private JsonObject withRetries(Request request) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            Duration pause = AFTER_FAILURE.multipliedBy(1L << attempt);
-            try {
-                return request.send();
-            } catch (KubeApi.NoReplyException e) {
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            } catch (ApiException e) {
-                if (attempt == ATTEMPTS || (e.code() != 429 && e.code() < 500)) {
-                    throw e;
-                }
-                pause = e.retryAfter().orElse(pause);
-            }
-            scheduler.sleep(pause);
-        }
+        requests.send(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
     }
 }

@@ -5,11 +5,15 @@ import io.operatorlib.crd.CrdException;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.internal.engine.versions.MetadataMigration;
+import io.operatorlib.internal.engine.versions.MigrationScope;
+import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -21,8 +25,10 @@ import org.slf4j.LoggerFactory;
  * @param fieldManager the field manager that applies them
  * @param policy whether they are applied at all
  * @param preparation completes each CRD before it is registered
+ * @param scope where the operator looks for objects that name a retired version
  */
-public record CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy policy, Preparation preparation) {
+public record CrdRegistration(
+        List<Crd> crds, String fieldManager, CrdPolicy policy, Preparation preparation, MigrationScope scope) {
     private static final Logger LOG = LoggerFactory.getLogger(CrdRegistration.class);
 
     /** Short, because a person fixes the problem and wants to see soon whether that helped. */
@@ -41,8 +47,13 @@ public record CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy pol
         crds = List.copyOf(crds);
     }
 
+    /** The registration of an operator that watches nothing. */
+    public CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy policy, Preparation preparation) {
+        this(crds, fieldManager, policy, preparation, MigrationScope.NONE);
+    }
+
     /**
-     * The interval between attempts of an incomplete storage migration. Long, because a person has to repair objects
+     * The interval between attempts of an incomplete migration. Long, because a person has to repair objects
      * first.
      */
     private static final Duration AFTER_INCOMPLETE = Duration.ofMinutes(10);
@@ -56,6 +67,7 @@ public record CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy pol
         var registrar = new CrdRegistrar(kube, scheduler, fieldManager, policy);
         for (Crd each : crds) {
             Crd crd = preparation.prepared(each);
+            new MetadataMigration(kube, scheduler, fieldManager, scope).runBeforeRegistration(crd);
             while (!registered(registrar, crd, problem)) {
                 scheduler.sleep(AFTER_REFUSAL);
             }
@@ -75,28 +87,54 @@ public record CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy pol
         }
     }
 
-    /** Rewrites objects that are stored in another version than the hub's. Blocks until there are none. */
+    /** One attempt of a migration, which tells whether it is complete. */
+    private interface Attempt {
+        boolean run() throws InterruptedException;
+    }
+
+    private record Migration(Crd crd, Attempt attempt) {}
+
+    /**
+     * Rewrites objects whose metadata names a retired version, and those that are stored in another version than the hub's.
+     * Blocks until there are none.
+     */
     void migrate(KubeApi api, Scheduler scheduler) throws InterruptedException {
-        List<Crd> withVersions =
-                crds.stream().filter(crd -> crd.versions().size() > 1).toList();
-        while (policy == CrdPolicy.APPLY
-                && !migrated(withVersions, new StorageMigration(api, scheduler, fieldManager))) {
+        var metadata = new MetadataMigration(api, scheduler, fieldManager, scope);
+        var storage = new StorageMigration(api, scheduler, fieldManager);
+        var pending = new ArrayList<Migration>();
+        for (Crd crd : crds) {
+            // only then do the generated roles cover the resources of all namespaces
+            boolean migratesStorage =
+                    policy == CrdPolicy.APPLY && crd.versions().size() > 1;
+            pending.add(new Migration(crd, () -> metadata.run(crd, migratesStorage)));
+            if (migratesStorage) {
+                pending.add(new Migration(crd, () -> storage.run(crd).complete()));
+            }
+        }
+        for (var left = attempt(pending); !left.isEmpty(); left = attempt(left)) {
             scheduler.sleep(AFTER_INCOMPLETE);
         }
     }
 
-    private static boolean migrated(List<Crd> withVersions, StorageMigration migration) throws InterruptedException {
-        boolean all = true;
-        for (Crd crd : withVersions) {
+    /** Returns the migrations that need another attempt. */
+    private static List<Migration> attempt(List<Migration> migrations) throws InterruptedException {
+        var left = new ArrayList<Migration>();
+        for (Migration migration : migrations) {
             try {
-                all &= migration.run(crd).complete();
+                if (!migration.attempt().run()) {
+                    left.add(migration);
+                }
             } catch (LeadershipLostException e) {
-                return true; // the next leader continues
-            } catch (ApiException | KubeApi.NoReplyException e) {
-                LOG.warn("storage migration failed and will be retried crd={} in={}", crd.name(), AFTER_INCOMPLETE, e);
-                all = false;
+                return List.of(); // the next leader continues
+            } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
+                LOG.warn(
+                        "a migration failed and will be retried crd={} in={}",
+                        migration.crd().name(),
+                        AFTER_INCOMPLETE,
+                        e);
+                left.add(migration);
             }
         }
-        return all;
+        return left;
     }
 }

@@ -1,12 +1,16 @@
 package io.operatorlib.internal.engine.write;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.Base64;
@@ -16,6 +20,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates a Secret with random values once.
@@ -27,6 +33,8 @@ import java.util.random.RandomGenerator;
  * A Secret that a user has supplied is used, and not changed.
  */
 final class SecretGenerator<S, T> {
+    private static final Logger LOG = LoggerFactory.getLogger(SecretGenerator.class);
+
     private final StepRunner<S, T> runner;
     private final Writer writer;
     private final Supplier<RandomGenerator> random;
@@ -71,6 +79,8 @@ final class SecretGenerator<S, T> {
             }
         } else if (!missing.isEmpty()) {
             add(attempt, target, live.get(), drawn(secret, missing));
+        } else {
+            updateOwnerVersion(attempt, desired, live.get());
         }
         known.addAll(secret.keys());
         return runner.remember(attempt, memory, String.join(",", known), from) || !missing.isEmpty();
@@ -101,6 +111,40 @@ final class SecretGenerator<S, T> {
         patch.add("metadata", meta);
         patch.add("data", values);
         writer.mergePatch(attempt, target, patch);
+    }
+
+    /** Keeps the version in the owner references current, also for a Secret that the controller does not watch. */
+    private void updateOwnerVersion(ReconcileAttempt attempt, DesiredObject desired, JsonObject live) {
+        var references = new JsonArray();
+        for (JsonObject reference : Owners.references(live)) {
+            references.add(Owners.references(desired.json()).stream()
+                    .filter(wanted -> Json.text(wanted, "uid").equals(Json.text(reference, "uid")))
+                    .map(wanted ->
+                            Json.with(reference, "apiVersion", new JsonPrimitive(Json.text(wanted, "apiVersion"))))
+                    .findFirst()
+                    .orElse(reference));
+        }
+        if (references.asList().equals(Json.list(live, "metadata", "ownerReferences"))) {
+            return;
+        }
+        JsonObject meta = Json.with(new JsonObject(), "ownerReferences", references);
+        meta.addProperty("resourceVersion", Json.resourceVersion(live));
+        try {
+            writer.mergePatch(attempt, desired.target(), Json.with(new JsonObject(), "metadata", meta));
+        } catch (ApiException e) {
+            if (e.conflict() || e.notFound()) {
+                writer.unknown(attempt, desired.target());
+                throw new StaleObservationException(e.status());
+            }
+            if (e.code() != 403) {
+                throw e;
+            }
+            // the step itself needs only get and create
+            LOG.warn(
+                    "an owner reference keeps its former version object={} problem=\"{}\"",
+                    desired.target(),
+                    e.status());
+        }
     }
 
     private static List<String> missing(GeneratedSecret secret, JsonObject live) {

@@ -47,6 +47,11 @@ public final class ObjectVersions {
         return new ObjectVersions(Set.of(), new JsonObject(), () -> Webhooks.NONE);
     }
 
+    /** Tells whether the definition has a version, served or not. */
+    public boolean includes(String apiVersion) {
+        return known.contains(apiVersion);
+    }
+
     /** Converts objects to a version; objects that have it already are returned unchanged. */
     public List<JsonObject> convert(String apiVersion, String kind, List<JsonObject> objects) {
         for (JsonObject object : objects) {

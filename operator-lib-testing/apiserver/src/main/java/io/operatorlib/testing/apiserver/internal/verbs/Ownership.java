@@ -19,6 +19,7 @@ import io.operatorlib.testing.apiserver.schema.Cause;
 import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Field ownership: the rules of server-side apply.
@@ -68,6 +69,9 @@ final class Ownership {
             return next;
         }
         JsonArray known = managed(before, next);
+        if (removedVersion(kind, known).isPresent()) {
+            return withManagers(next, new JsonArray()); // an update succeeds without them
+        }
         FieldSets.Difference difference = difference(kind, before, next, writer.subresource());
         if (difference.changed().empty() && difference.removed().empty()) {
             return withManagers(next, known);
@@ -148,6 +152,9 @@ final class Ownership {
         FieldSchema schema = kind.rules().fields();
         JsonArray known = Json.array(Meta.of(live), MANAGED_FIELDS);
         Managers managers = Managers.of(known);
+        removedVersion(kind, known).ifPresent(version -> {
+            throw ApiError.unforeseen("request to convert CR to an invalid group/version: " + version);
+        });
         Manager self = Manager.of(writer, kind.apiVersion());
         FieldSet last = managers.fields(self);
         String since = managers.time(self);
@@ -169,6 +176,19 @@ final class Ownership {
                 && difference.changed().empty()
                 && difference.removed().empty();
         return new Applied(pruned, same ? known : managers.json());
+    }
+
+    /** A real server converts the object to the version of each manager, and cannot if the CRD has lost that version. */
+    private static Optional<String> removedVersion(ServedKind kind, JsonArray managers) {
+        if (!kind.custom()) {
+            return Optional.empty();
+        }
+        return managers.asList().stream()
+                .map(entry -> Json.string(Json.object(entry), "apiVersion"))
+                .filter(version -> !version.isEmpty()
+                        && !version.equals(kind.apiVersion())
+                        && !kind.versions().includes(version))
+                .findFirst();
     }
 
     /**

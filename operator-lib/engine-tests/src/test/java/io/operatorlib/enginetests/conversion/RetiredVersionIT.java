@@ -1,0 +1,189 @@
+package io.operatorlib.enginetests.conversion;
+
+import static io.operatorlib.enginetests.conversion.Retirement.MAPS;
+import static io.operatorlib.enginetests.conversion.Retirement.V1;
+import static io.operatorlib.enginetests.conversion.Retirement.V2;
+import static io.operatorlib.enginetests.conversion.Retirement.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.Programs;
+
+/** The retirement of a version on a real kube-apiserver, with kubectl, Helm and the garbage collector. */
+class RetiredVersionIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @TempDir
+    Path folder;
+
+    private final Scheduler scheduler = new RealScheduler();
+    private KubeApiServerProcess server;
+    private KubeClient client;
+    private Retirement retirement;
+    private @Nullable RunningOperator running;
+
+    @BeforeEach
+    void createInTheOldVersion() throws Exception {
+        server = new KubeApiServerProcess(Programs.kubernetes());
+        Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
+        client = new KubeClient(server.api());
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            retirement = new Retirement(client, "https://127.0.0.1:" + socket.getLocalPort());
+        }
+        upgrade(retirement.first());
+        retirement.apply(V1, "gitops", "size: 1");
+        await(() -> assertThat(retirement.children()).hasSize(3));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try {
+            stopOperator();
+        } finally {
+            if (server != null) {
+                server.close();
+            }
+        }
+    }
+
+    @Test
+    void everyClientAppliesAfterwardsAndADeletionCollectsTheChildren() throws Exception {
+        kubectl(V1, "size: 1");
+        helm(V1, "size: 1");
+        await(() -> assertThat(retirement.children()).hasSize(9));
+        deprecate();
+        helm(V2, "replicas: 1"); // Helm cannot upgrade a release whose manifest has a version that is not served
+        upgrade(retirement.unserving());
+        await(() -> assertThat(retirement.namingTheOldVersion()).isEmpty());
+        upgrade(retirement.removing());
+        assertThat(Json.list(client.get(Retirement.CRDS, Retirement.CRD), "spec", "versions"))
+                .hasSize(1);
+
+        kubectl(V2, "replicas: 7");
+        helm(V2, "replicas: 7");
+        retirement.checkThatEveryManagerHasItsFields();
+        for (String child : List.of("kubectl-applied", "helm-applied")) {
+            await(() -> assertThat(Json.text(client.get(MAPS, key(child)), "data", "spec"))
+                    .contains("replicas=7"));
+        }
+
+        // started only now, because a running one remembers the removed version for up to 30 s
+        Process collector = command(
+                        Programs.kubernetes().resolve("kube-controller-manager"),
+                        "--kubeconfig=kubeconfig --controllers=garbagecollector --leader-elect=false --secure-port=0")
+                .redirectOutput(folder.resolve("collector.log").toFile())
+                .start();
+        try {
+            List.of("a", "kubectl", "helm").forEach(name -> client.delete(V2, key(name), DeleteOptions.DEFAULT));
+            await(() -> assertThat(retirement.children()).isEmpty());
+        } finally {
+            collector.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aVersionThatWasRemovedWithoutAMigrationIsRepaired() throws Exception {
+        deprecate();
+        stopOperator();
+        retirement.removeByHand();
+        await(retirement::checkThatTheManagersAreUnusable);
+
+        upgrade(retirement.removing());
+
+        await(() -> assertThat(retirement.namingTheOldVersion()).isEmpty());
+        retirement.checkThatApplyWorks();
+    }
+
+    private void deprecate() throws InterruptedException {
+        upgrade(retirement.deprecating());
+        await(() -> assertThat(retirement.storageIsMigrated()).isTrue());
+        retirement.writeInTheOldVersion();
+    }
+
+    private void upgrade(Operator operator) throws InterruptedException {
+        stopOperator();
+        RunningOperator next = operator.withoutHttpServer().serve(OperatorEnvironment.of(server.api()));
+        running = next;
+        await(() -> assertThat(next.ready()).as("%s", next.problems()).isTrue());
+    }
+
+    private void stopOperator() throws InterruptedException {
+        if (running != null) {
+            assertThat(running.stop(PATIENCE)).isTrue();
+            running = null;
+        }
+    }
+
+    private void kubectl(KindRef version, String spec) throws Exception {
+        Files.writeString(folder.resolve("website.yaml"), manifest(version, "kubectl", spec));
+        run(Programs.kubectl(), "apply --server-side -f website.yaml");
+    }
+
+    private void helm(KindRef version, String spec) throws Exception {
+        Path templates = Files.createDirectories(folder.resolve("chart/templates"));
+        Files.writeString(templates.resolveSibling("Chart.yaml"), "{apiVersion: v2, name: website, version: 1.0.0}");
+        Files.writeString(templates.resolve("website.yaml"), manifest(version, "helm", spec));
+        run(Programs.helm4(), "upgrade --install --server-side=true website ./chart");
+    }
+
+    private static String manifest(KindRef version, String name, String spec) {
+        return "apiVersion: %s\nkind: Website\nmetadata: {name: %s}\nspec: {%s}\n"
+                .formatted(version.apiVersion(), name, spec);
+    }
+
+    private void run(Path program, String arguments) throws Exception {
+        Process process = command(program, arguments).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private ProcessBuilder command(Path program, String arguments) throws IOException {
+        var words = new ArrayList<>(List.of(program.toString()));
+        words.addAll(List.of(arguments.split(" ")));
+        var builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("KUBECONFIG", folder.resolve("kubeconfig").toString());
+        // no command sees the served versions that an earlier one has cached
+        builder.environment()
+                .put("HOME", Files.createTempDirectory(folder, "home").toString());
+        return builder;
+    }
+
+    private void await(Runnable assertion) throws InterruptedException {
+        long end = scheduler.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                assertion.run();
+                return;
+            } catch (AssertionError | ApiException e) {
+                if (scheduler.nanoTime() - end > 0) {
+                    throw e;
+                }
+                scheduler.sleep(Duration.ofMillis(200));
+            }
+        }
+    }
+}

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ public final class RbacManifests {
         String comment = plans ? adviceOnRoles(permissions.of(needs)) : needs[0] == Need.MIGRATION ? MIGRATION : "";
         var needed = groupByPlace(permissions.of(needs));
         var optional = groupByPlace(permissions.formerlyPrinted(namespaces).of(needs));
+        if (namespaces.isEmpty() && !plans && FormerBehavior.CLUSTER_ROLES_REPLACE_ROLES.isSelected()) {
+            List<RequiredPermission> everywhere = optional.removeAll("");
+            needed.values().removeIf(each -> everywhere.stream().anyMatch(each::allowsTheSameAs));
+            needed.putAll("", everywhere);
+        }
         for (String place : new TreeSet<>(Sets.union(needed.keySet(), optional.keySet()))) {
             var further = new ArrayList<>(optional.get(place));
             further.removeIf(each -> needed.get(place).stream().anyMatch(each::allowsTheSameAs));

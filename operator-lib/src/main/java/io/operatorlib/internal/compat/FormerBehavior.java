@@ -15,6 +15,8 @@ public enum FormerBehavior {
     JAVA_NAMES_ARE_WRITTEN,
     /** A plan with conditions and without a status removes the fields of the status. */
     CONDITIONS_REPLACE_THE_STATUS,
+    /** An operator of all namespaces prints the permissions for its Lease and its webhook server only in its ClusterRole. */
+    CLUSTER_ROLES_REPLACE_ROLES,
     /** crash-test tries its faults although a resource ends in a failure for which the scenario does not wait. */
     FINAL_FAILURE_IS_A_WARNING;
 

@@ -214,11 +214,15 @@ abstract class OperatorParts {
                 settings.namespaces(),
                 settings.namespaceLabels(),
                 conversion().map(ConversionServer::conversions).orElse(List.of()));
+        var defaulted = admission().stream()
+                .filter(webhook -> webhook.defaulter().isPresent())
+                .<Kind<?, ?>>map(AdmissionWebhook::kind)
+                .toList();
         Supplier<Engine> engines = () -> new Engine(
                 name(),
                 controllers(),
                 settings,
-                new CrdRegistration(crds(), name(), policy(), preparation, scope),
+                new CrdRegistration(crds(), name(), policy(), preparation, scope, defaulted),
                 environment);
         ShardSettings shard = settings.shard();
         return by == null

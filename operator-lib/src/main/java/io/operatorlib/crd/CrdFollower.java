@@ -107,13 +107,17 @@ public final class CrdFollower {
      */
     public void follow(Crd crd, Source source) throws InterruptedException {
         Known known = new Known(new JsonObject(), true);
+        Optional<LiveCrd> first = Optional.empty();
         while (true) {
             try {
                 Optional<LiveCrd> live = client.find(crd);
                 if (live.isEmpty()) {
                     known = absent(crd, source, known);
                 } else {
-                    known = check(crd, source, live.get(), known);
+                    // the operator goes on writing the names with which it has started, whatever replaces that CRD
+                    LiveCrd named = first.orElse(live.get());
+                    first = Optional.of(named);
+                    known = check(crd.withNamesOf(named), () -> source.get().withNamesOf(named), live.get(), known);
                 }
             } catch (ApiException e) {
                 if (e.code() == 403) {
@@ -163,7 +167,7 @@ public final class CrdFollower {
 
     /** Compares the live CRD with what the operator needs. At startup that may be less than its own CRD has. */
     private Known compare(Crd crd, LiveCrd live, Known known) {
-        JsonObject own = crd.withNamesOf(live).tree();
+        JsonObject own = crd.tree();
         if (CrdCompatibility.between(own, live.json()).compatible()) {
             return new Known(own, true);
         }

@@ -123,7 +123,8 @@ public final class CrdVersion {
     }
 
     CrdVersion withNamesOf(LiveCrd live) {
-        return with(settings.withNames(InstalledSchema.inCrd(kind, live.json()).names()));
+        return with(settings.withNames(settings.names()
+                .plus(InstalledSchema.inCrd(kind, live.json()).findJavaNames().keySet())));
     }
 
     boolean isServed() {

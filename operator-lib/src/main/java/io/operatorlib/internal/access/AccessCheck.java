@@ -1,7 +1,6 @@
 package io.operatorlib.internal.access;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -117,9 +116,7 @@ public final class AccessCheck {
     private boolean granted(RequiredPermission permission, String namespace) throws InterruptedException {
         while (true) {
             try {
-                JsonObject reply = client.create(REVIEWS, "", review(permission, namespace), "access-check");
-                return Json.object(reply, "status").get("allowed") instanceof JsonPrimitive allowed
-                        && allowed.getAsBoolean();
+                return isGranted(client, permission, namespace);
             } catch (KubeApi.NoReplyException e) {
                 scheduler.sleep(AGAIN);
             } catch (ApiException e) {
@@ -129,6 +126,12 @@ public final class AccessCheck {
                 scheduler.sleep(AGAIN);
             }
         }
+    }
+
+    /** Asks the API server once. */
+    public static boolean isGranted(KubeClient client, RequiredPermission permission, String namespace) {
+        return Json.flag(
+                client.create(REVIEWS, "", review(permission, namespace), "access-check"), "status", "allowed");
     }
 
     private static JsonObject review(RequiredPermission permission, String namespace) {

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdException;
 import io.operatorlib.crd.CrdPolicy;
@@ -26,9 +27,15 @@ import org.slf4j.LoggerFactory;
  * @param policy whether they are applied at all
  * @param preparation completes each CRD before it is registered
  * @param scope where the operator looks for objects that name a retired version
+ * @param defaulted the kinds whose specs an admission webhook writes
  */
 public record CrdRegistration(
-        List<Crd> crds, String fieldManager, CrdPolicy policy, Preparation preparation, MigrationScope scope) {
+        List<Crd> crds,
+        String fieldManager,
+        CrdPolicy policy,
+        Preparation preparation,
+        MigrationScope scope,
+        List<Kind<?, ?>> defaulted) {
     private static final Logger LOG = LoggerFactory.getLogger(CrdRegistration.class);
 
     /** Short, because a person fixes the problem and wants to see soon whether that helped. */
@@ -49,7 +56,7 @@ public record CrdRegistration(
 
     /** The registration of an operator that watches nothing. */
     public CrdRegistration(List<Crd> crds, String fieldManager, CrdPolicy policy, Preparation preparation) {
-        this(crds, fieldManager, policy, preparation, MigrationScope.NONE);
+        this(crds, fieldManager, policy, preparation, MigrationScope.NONE, List.of());
     }
 
     /**

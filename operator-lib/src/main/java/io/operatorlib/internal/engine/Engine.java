@@ -12,6 +12,7 @@ import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.external.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
@@ -72,6 +73,7 @@ public final class Engine implements RunningOperator {
     private final Scheduler.Gate elected;
     private final List<ControllerLoop<?, ?>> loops = new ArrayList<>();
     private final CrdRegistration registration;
+    private final SchemaCheck schemas;
     private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
     private volatile Scheduler.@Nullable Task claimer;
@@ -98,6 +100,7 @@ public final class Engine implements RunningOperator {
         this.caches = context.caches;
         this.elected = scheduler.gate();
         this.registration = registration;
+        this.schemas = new SchemaCheck(new KubeClient(context.unfenced), scheduler, registration, controllers);
         this.sources = new EventSources(context.threads);
         controllers.forEach(controller -> loops.add(new ControllerLoop<>(controller, context)));
     }
@@ -152,7 +155,7 @@ public final class Engine implements RunningOperator {
                     "all caches have synced caches={} ms={}",
                     caches.size(),
                     Duration.ofNanos(scheduler.nanoTime() - began).toMillis());
-            checkSchemas();
+            context.codec.use(schemas.await(problem -> refused = problem));
             if (!enter(State.STARTING, State.WAITING)) {
                 return;
             }
@@ -176,12 +179,6 @@ public final class Engine implements RunningOperator {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void checkSchemas() throws InterruptedException {
-        var check = new SchemaCheck(context.client, scheduler, registration);
-        var kinds = loops.stream().<Kind<?, ?>>map(ControllerLoop::kind).toList();
-        context.codec.use(check.await(kinds, problem -> refused = problem));
     }
 
     private void catchUp() throws InterruptedException {

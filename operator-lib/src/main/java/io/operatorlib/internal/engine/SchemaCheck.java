@@ -1,10 +1,13 @@
 package io.operatorlib.internal.engine;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
 import io.operatorlib.Kind;
+import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.access.AccessCheck;
+import io.operatorlib.internal.access.RequiredPermission;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
@@ -17,10 +20,13 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +47,11 @@ final class SchemaCheck {
     private final KubeClient client;
     private final Scheduler scheduler;
     private final CrdRegistration registration;
+    private final List<Controller<?, ?>> controllers;
 
-    SchemaCheck(KubeClient client, Scheduler scheduler, CrdRegistration registration) {
+    SchemaCheck(
+            KubeClient client, Scheduler scheduler, CrdRegistration registration, List<Controller<?, ?>> controllers) {
+        this.controllers = controllers;
         this.client = client;
         this.scheduler = scheduler;
         this.registration = registration;
@@ -53,11 +62,11 @@ final class SchemaCheck {
      *
      * @param problem receives the reason for the wait, and an empty text at its end
      */
-    JavaNames await(List<Kind<?, ?>> reconciled, Consumer<String> problem) throws InterruptedException {
+    JavaNames await(Consumer<String> problem) throws InterruptedException {
         String last = "";
         while (true) {
             try {
-                JavaNames names = check(reconciled);
+                JavaNames names = check();
                 if (!last.isEmpty()) {
                     scheduler.sleep(RETRY); // until all API servers know the changed CRD
                 }
@@ -75,35 +84,28 @@ final class SchemaCheck {
         }
     }
 
-    private JavaNames check(List<Kind<?, ?>> reconciled) throws MissingFieldsException {
-        List<Kind<?, ?>> own =
-                registration.crds().stream().<Kind<?, ?>>map(Crd::kind).toList();
-        var kinds = new LinkedHashSet<>(reconciled);
-        List<Kind<?, ?>> converted = registration.crds().stream()
-                .filter(crd -> crd.versions().size() > 1)
-                .flatMap(crd -> crd.versions().stream().<Kind<?, ?>>map(CrdVersion::kind))
-                .toList();
-        kinds.addAll(own);
-        kinds.addAll(converted);
-        boolean checksOnly = registration.policy() != CrdPolicy.APPLY;
-        kinds.removeIf(kind -> BuiltInKinds.known(KindRef.of(kind)).isPresent());
+    private JavaNames check() throws MissingFieldsException {
         JavaNames names = JavaNames.DEFAULT;
-        for (Kind<?, ?> kind : kinds) {
-            boolean mayLackFields = checksOnly && own.contains(kind) && reconciled.contains(kind);
+        for (Kind<?, ?> kind : findWrittenKinds()) {
+            Optional<Crd> crd = registration.crds().stream()
+                    .filter(own -> own.name().equals(crdName(kind)))
+                    .findFirst();
+            boolean applied = crd.isPresent() && registration.policy() == CrdPolicy.APPLY;
+            boolean mayLackFields = crd.isPresent()
+                    && !applied
+                    && controllers.stream().map(Controller::kind).anyMatch(kind::equals);
             if (!mayLackFields && !InstalledSchema.decidesNames(kind)) {
                 continue;
             }
-            InstalledSchema schema = readSchema(kind);
+            InstalledSchema schema = readSchema(kind, crd.isPresent());
             List<String> missing = mayLackFields ? schema.findMissingStatusFields() : List.of();
             if (!missing.isEmpty()) {
                 throw new MissingFieldsException("the CRD of " + kind + " lacks " + String.join(", ", missing)
                         + ", which the API server would drop from each write: apply the CRD of this release");
             }
             var kept = schema.findJavaNames();
-            if (!kept.isEmpty() && checksOnly && converted.contains(kind)) {
-                throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + kept.values()
-                        + ", but conversions write those of Jackson's annotations: set " + FormerBehavior.VARIABLE
-                        + "=765abb2c");
+            if (!applied) {
+                checkWebhooks(kind, crd.filter(own -> own.versions().size() > 1).isPresent(), kept.values());
             }
             if (!kept.isEmpty()) {
                 LOG.warn(
@@ -118,9 +120,54 @@ final class SchemaCheck {
         return names;
     }
 
+    private Set<Kind<?, ?>> findWrittenKinds() {
+        var kinds = new LinkedHashSet<>(registration.defaulted());
+        registration.crds().forEach(crd -> crd.versions().forEach(version -> kinds.add(version.kind())));
+        for (Controller<?, ?> controller : controllers) {
+            kinds.add(controller.kind());
+            Stream.<Selection<?, ?>>concat(
+                            controller.owned().stream(),
+                            controller.watched().stream().map(Controller.Watched::selection))
+                    .<Object>flatMap(selection -> selection.kind().stream())
+                    .filter(Kind.class::isInstance)
+                    .forEach(kind -> kinds.add((Kind<?, ?>) kind));
+        }
+        kinds.removeIf(kind -> BuiltInKinds.known(KindRef.of(kind)).isPresent());
+        return kinds;
+    }
+
+    /** Webhooks do not know the installed CRD. Unless the operator has applied it, it may lack Jackson's names. */
+    private void checkWebhooks(Kind<?, ?> kind, boolean converted, Collection<String> javaNames)
+            throws MissingFieldsException {
+        List<String> written = javaNames.stream()
+                .filter(path -> converted
+                        || (path.startsWith("spec") && registration.defaulted().contains(kind)))
+                .toList();
+        if (!written.isEmpty()) {
+            throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + written
+                    + ", but webhooks write those of Jackson's annotations: set " + FormerBehavior.VARIABLE
+                    + "=765abb2c");
+        }
+    }
+
+    private static String crdName(Kind<?, ?> kind) {
+        return kind.plural() + "." + kind.group();
+    }
+
     /** Every authenticated client may read the OpenAPI documents, but they follow the CRDs with a delay. */
-    private InstalledSchema readSchema(Kind<?, ?> kind) {
-        return read(CRDS + kind.plural() + "." + kind.group())
+    private InstalledSchema readSchema(Kind<?, ?> kind, boolean own) {
+        // the generated roles cover only the operator's own CRDs, and a refused request fails users' tests of their
+        // roles
+        var permission = new RequiredPermission(
+                "apiextensions.k8s.io",
+                "customresourcedefinitions",
+                crdName(kind),
+                "get",
+                "",
+                RequiredPermission.Need.AT_TIMES);
+        return Optional.of(CRDS + crdName(kind))
+                .filter(path -> own || AccessCheck.isGranted(client, permission, ""))
+                .flatMap(this::read)
                 .map(crd -> InstalledSchema.inCrd(kind, crd))
                 .or(() -> read("/openapi/v3/apis/" + kind.apiVersion()).flatMap(document -> findSchema(kind, document)))
                 .orElseGet(() -> {

@@ -98,12 +98,7 @@ final class Adapters {
 
     /** The strings that are read as a constant. The first one is written. */
     static List<String> words(Enum<?> constant, JavaNames names) {
-        Field field;
-        try {
-            field = constant.getDeclaringClass().getField(constant.name());
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException(e);
-        }
+        Field field = JavaNames.fieldOf(constant);
         var named = field.getAnnotation(SerializedName.class);
         var jackson = JacksonAnnotations.on(field);
         // earlier releases of this library ignored Jackson's annotations, and stored the constant's own name
@@ -114,8 +109,8 @@ final class Adapters {
                         .map(String::valueOf)
                         .or(() -> jackson.text("JsonProperty"))
                         .orElse(own);
-        boolean javaName = names.include(constant.getDeclaringClass())
-                || !(JacksonAnnotations.jsonValue(constant).orElse("") instanceof String);
+        boolean javaName =
+                names.include(field) || !(JacksonAnnotations.jsonValue(constant).orElse("") instanceof String);
         return Stream.concat(Stream.of(javaName ? own : word, own, word), jackson.texts("JsonAlias").stream())
                 .distinct()
                 .toList();

@@ -15,6 +15,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import io.operatorlib.crd.Default;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.RecordShape.Component;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -51,11 +52,13 @@ final class RecordAdapters implements TypeAdapterFactory {
         if (!type.getRawType().isRecord()) {
             return null;
         }
-        var shape = RecordShape.of(type.getType(), names);
+        // all codecs of a process must read alike: which of two stored names counts does not depend on what is written
+        var shape = RecordShape.of(type.getType(), JavaNames.DEFAULT);
+        var written = names.equals(JavaNames.DEFAULT) ? shape : RecordShape.of(type.getType(), names);
         var members = shape.components().stream()
                 .map(component -> new Member(component, (TypeAdapter<Object>) adapter(gson, component)))
                 .toList();
-        return (TypeAdapter<T>) new RecordAdapter(shape, members);
+        return (TypeAdapter<T>) new RecordAdapter(written, members);
     }
 
     private static TypeAdapter<?> adapter(Gson gson, Component component) {
@@ -118,6 +121,15 @@ final class RecordAdapters implements TypeAdapterFactory {
                     });
         }
 
+        /** Selecting the former behavior reverses which name counts, and must not bring back an outdated value. */
+        void checkOverridden(JsonReader in, Object other) {
+            if (FormerBehavior.JAVA_NAMES_ARE_WRITTEN.isSelected() && !isDefault(other)) {
+                throw new CodecException(
+                        in.getPreviousPath() + "." + component.name(),
+                        "has another value as " + String.join(" or ", component.otherNames()) + ": remove one of them");
+            }
+        }
+
         // the decoded value is shared by several readers, so it must be immutable
         private @Nullable Object fixed(@Nullable Object value) {
             Class<?> raw = component.raw();
@@ -135,11 +147,13 @@ final class RecordAdapters implements TypeAdapterFactory {
         private final Constructor<?> constructor;
         private final boolean hasDefaults;
         private final List<Member> members;
+        private final List<Component> written;
         /** The index of a name's component; for its other names, that plus the number of components. */
         private final Map<String, Integer> places = new HashMap<>();
 
         RecordAdapter(RecordShape shape, List<Member> members) {
             this.members = members;
+            this.written = shape.components();
             this.hasDefaults = members.stream().anyMatch(Member::hasDefault);
             var types = shape.type().getRecordComponents();
             var parameters = new Class<?>[types.length];
@@ -186,8 +200,11 @@ final class RecordAdapters implements TypeAdapterFactory {
             in.endObject();
             for (int i = 0; i < others.length; i++) {
                 Object value = values[i];
-                if (others[i] != null && (value == null || members.get(i).isDefault(value))) {
-                    values[i] = others[i];
+                Object other = others[i];
+                if (other != null && (value == null || members.get(i).isDefault(value))) {
+                    values[i] = other;
+                } else if (other != null && !Objects.deepEquals(value, other)) {
+                    members.get(i).checkOverridden(in, other);
                 }
             }
             for (int i = 0; i < values.length; i++) {
@@ -216,12 +233,12 @@ final class RecordAdapters implements TypeAdapterFactory {
                 return;
             }
             out.beginObject();
-            for (Member member : members) {
-                out.name(member.component().name());
+            for (int i = 0; i < members.size(); i++) {
+                Member member = members.get(i);
+                Component form = written.get(i);
+                out.name(form.name());
                 Object inner = read(member, value);
-                if (inner == null
-                        || !member.component().written()
-                        || (!forPatches && member.component().omits(inner))) {
+                if (inner == null || !form.written() || (!forPatches && form.omits(inner))) {
                     out.nullValue();
                 } else {
                     member.adapter().write(out, inner);

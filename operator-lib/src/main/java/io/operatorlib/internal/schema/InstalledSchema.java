@@ -3,9 +3,9 @@ package io.operatorlib.internal.schema;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.JavaNames;
@@ -30,7 +30,7 @@ public final class InstalledSchema {
     private final Kind<?, ?> kind;
     private final Map<String, JsonObject> byPath = new HashMap<>();
 
-    /** A component or an enum that Jackson's annotations change, and how a schema without that change is recognized. */
+    /** A component or a constant that Jackson's annotations change, and how a schema without that change is recognized. */
     private record Renamed(String path, AnnotatedElement element, Predicate<InstalledSchema> hasJavaName) {}
 
     /** Indexes the schema of a whole object. */
@@ -64,7 +64,7 @@ public final class InstalledSchema {
         return !RENAMED.getUnchecked(kind).isEmpty();
     }
 
-    /** The components and enums that this schema has under their Java names instead of Jackson's, each with its path. */
+    /** The components and constants that this schema has under their Java names instead of Jackson's, each with its path. */
     public Map<AnnotatedElement, String> findJavaNames() {
         var found = new LinkedHashMap<AnnotatedElement, String>();
         for (Renamed each : RENAMED.getUnchecked(kind)) {
@@ -76,7 +76,7 @@ public final class InstalledSchema {
     }
 
     /** The names that fit this schema. */
-    public JavaNames names() {
+    private JavaNames names() {
         return JavaNames.DEFAULT.plus(findJavaNames().keySet());
     }
 
@@ -125,8 +125,17 @@ public final class InstalledSchema {
             }
         }
         plain.enums().forEach((path, type) -> {
-            if (!Codec.words(type, JavaNames.ALL).equals(Codec.words(type, JavaNames.DEFAULT))) {
-                renamed.add(new Renamed(path, type, schema -> schema.hasJavaWords(path, type)));
+            var javaWords = Codec.words(type, JavaNames.ALL).iterator();
+            var jacksonWords = Codec.words(type, JavaNames.DEFAULT).iterator();
+            for (Object constant : type.getEnumConstants()) {
+                var java = new JsonPrimitive(javaWords.next());
+                var jackson = new JsonPrimitive(jacksonWords.next());
+                if (!java.equals(jackson)) {
+                    renamed.add(new Renamed(
+                            path,
+                            JavaNames.fieldOf((Enum<?>) constant),
+                            schema -> schema.listsFirst(path, java, jackson)));
+                }
             }
         });
         return List.copyOf(renamed);
@@ -134,8 +143,16 @@ public final class InstalledSchema {
 
     private boolean hasJavaName(TypeSchemas.Member member, RecordShape.Component annotated) {
         JsonObject java = byPath.get(member.path());
-        if (java == null || !annotated.written()) {
-            return java != null && !Json.text(java, "description").equals(OtherNames.IGNORED);
+        if (java == null
+                || OtherNames.isOtherName(
+                        java, Json.object(at(member.parent()), "properties").keySet())) {
+            return false;
+        }
+        if (!annotated.written()) {
+            // in the spec of another program's kind, an ignored component is one that is meant to be only read
+            return !Json.text(java, "description").equals(OtherNames.IGNORED)
+                    && (member.path().startsWith("status")
+                            || KindSchema.isOwnGeneration(at("status.observedGeneration")));
         }
         JsonObject jackson = byPath.get(member.parent() + "." + annotated.name());
         return jackson == null
@@ -144,13 +161,12 @@ public final class InstalledSchema {
     }
 
     /** A generated schema lists the words that are written before those that are only read. */
-    private boolean hasJavaWords(String path, Class<?> type) {
-        JsonArray java = Json.array(Codec.words(type, JavaNames.ALL));
-        JsonArray jackson = Json.array(Codec.words(type, JavaNames.DEFAULT));
-        return Json.list(byPath.getOrDefault(path, new JsonObject()), "enum").stream()
-                .filter(word -> java.contains(word) != jackson.contains(word))
-                .findFirst()
-                .map(java::contains)
-                .orElse(false);
+    private boolean listsFirst(String path, JsonElement word, JsonElement other) {
+        List<JsonElement> words = Json.list(at(path), "enum");
+        return words.contains(word) && !words.subList(0, words.indexOf(word)).contains(other);
+    }
+
+    private JsonObject at(String path) {
+        return byPath.getOrDefault(path, new JsonObject());
     }
 }

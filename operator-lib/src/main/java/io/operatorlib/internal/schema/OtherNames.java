@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
 
 /** The deprecated properties for names that are only read. The API server would prune a stored field without a property. */
 final class OtherNames {
@@ -31,6 +33,18 @@ final class OtherNames {
             addCopy(member, properties, accessor.getName());
             schema.remove("default");
         }
+    }
+
+    /** Tells whether a property only stands for another one. */
+    static boolean isOtherName(JsonObject property, Set<String> siblings) {
+        return siblings.stream().map(OtherNames::describe).anyMatch(Json.text(property, "description")::equals);
+    }
+
+    /** Each item of a list must have its keys, so these can have only one name. */
+    static List<SchemaProperty> removeFromKeys(List<SchemaProperty> members, List<String> keys) {
+        return members.stream()
+                .map(member -> member.required() && keys.contains(member.name()) ? member.withoutOtherNames() : member)
+                .toList();
     }
 
     private static boolean hasObjectAsDefault(JsonObject schema) {

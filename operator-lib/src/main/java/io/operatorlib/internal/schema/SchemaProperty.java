@@ -96,6 +96,10 @@ record SchemaProperty(
                 .toList();
     }
 
+    SchemaProperty withoutOtherNames() {
+        return new SchemaProperty(name, type, annotations, required, computedDefault, description, List.of(), ignored);
+    }
+
     boolean inBean() {
         return annotations instanceof BeanProperty;
     }

@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.EmbeddedResource;
+import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.crd.PreserveUnknown;
 import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.Codec;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +133,7 @@ public final class TypeSchemas {
     private final Codec codec = Codec.SHARED;
     private final List<Member> written = new ArrayList<>();
     private final Map<String, Class<?>> enums = new LinkedHashMap<>();
+    private final Map<String, List<String>> listKeys = new HashMap<>();
     private final boolean forServer;
     private final JavaNames names;
 
@@ -255,7 +258,9 @@ public final class TypeSchemas {
             return schema;
         }
         if (raw.isRecord()) {
-            return object(raw, SchemaProperty.ofRecord(type, names), path);
+            // users and webhooks write a spec, so it has both names in the same form whatever is installed
+            var members = SchemaProperty.ofRecord(type, ofStatus(path) || names.all() ? names : JavaNames.DEFAULT);
+            return object(raw, OtherNames.removeFromKeys(members, listKeys.getOrDefault(path, List.of())), path);
         }
         if (isModel(raw)) {
             return object(raw, SchemaProperty.ofModel(type), path);
@@ -436,6 +441,8 @@ public final class TypeSchemas {
     private JsonObject property(SchemaProperty property, String path) {
         boolean unknown = property.annotations().isAnnotationPresent(PreserveUnknown.class)
                 || property.annotations().isAnnotationPresent(EmbeddedResource.class);
+        Optional.ofNullable(property.annotations().getAnnotation(ListMapKeys.class))
+                .ifPresent(keys -> listKeys.put(path + "[]", List.of(keys.value())));
         JsonObject schema = unknown ? schema(Object.class, path) : schema(property.type(), path);
         if (!property.description().isEmpty()) {
             schema.addProperty("description", property.description());

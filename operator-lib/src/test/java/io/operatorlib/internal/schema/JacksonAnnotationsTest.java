@@ -21,9 +21,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
+import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.JacksonCheck;
+import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -203,6 +206,52 @@ class JacksonAnnotationsTest {
                             .hasSize(1);
                 });
         logger.detachAppender(log);
+    }
+
+    @Test
+    void aCodecThatWritesJavaNamesReadsLikeAllOthers() {
+        var codec = Codec.SHARED.copy();
+        codec.use(JavaNames.ALL);
+
+        Spec both = codec.decode(Spec.class, Json.parse("{image: old, image-name: new, size: 1}"));
+
+        assertThat(Json.text(codec.encode(both), "image")).isEqualTo("new");
+    }
+
+    enum Before {
+        @JsonProperty("up")
+        UP,
+        DOWN
+    }
+
+    enum After {
+        @JsonProperty("up")
+        UP,
+        @JsonProperty("down")
+        DOWN
+    }
+
+    record First(@JsonProperty("db_id") String id, Before phase) {}
+
+    record Second(@JsonProperty("database_id") String id, After phase) {}
+
+    @Test
+    void aChangedAnnotationBringsBackNoJavaNameThatWasNotWritten() {
+        var installed = Json.parse(Crd.hub(kind(First.class)).json());
+
+        assertThat(InstalledSchema.inCrd(kind(Second.class), installed).findJavaNames())
+                .containsOnlyKeys(JavaNames.fieldOf(After.DOWN));
+    }
+
+    record Item(@JsonAlias("id") String name) {}
+
+    record Keyed(@ListMapKeys("name") List<Item> items) {}
+
+    @Test
+    void theKeyOfAListHasOneName() {
+        var item = Json.object(new TypeSchemas().of(Keyed.class, "spec"), "properties", "items", "items");
+
+        assertThat(Json.object(item, "properties").keySet()).containsExactly("name");
     }
 
     enum Grade {

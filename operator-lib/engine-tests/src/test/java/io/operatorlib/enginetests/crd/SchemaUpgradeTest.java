@@ -129,10 +129,6 @@ class SchemaUpgradeTest {
         client.create(THINGS, "default", thing("bad", "image: a, uri: 'a b', slots: {first: a}"), "user");
 
         new CrdRegistrar(api, scheduler, "upgrade").register(Crd.hub(KIND));
-        var crd = new ResourceKey("", Crd.hub(KIND).name());
-        assertThat(client.get(CRDS, crd).toString()).contains("Deprecated: use size.", "attempts");
-        // the printed CRD changes to Jackson's names
-        client.apply(CRDS, crd, Json.parse(Crd.hub(KIND).json()), "upgrade", true);
         for (int i = 0; i < 600 && Json.at(client.get(THINGS, key("old")), "spec", "replicas") == null; i++) {
             scheduler.sleep(Duration.ofMillis(100));
         }

@@ -33,7 +33,8 @@ class FormerBehaviorIT {
                         "phase: \"up\"",
                         "status: [all_peers, phase, public_url] \"running\"",
                         "bean: {\"account_id\":\"17\"}",
-                        "read: 1 2");
+                        "read: 1 2",
+                        "both: new");
     }
 
     @Test
@@ -44,7 +45,8 @@ class FormerBehaviorIT {
                         "phase: null",
                         "status: [allPeers, databaseId, phase, publicUrl] \"RUNNING\"",
                         "bean: {\"accountId\":\"17\",\"etag\":\"v3\"}",
-                        "read: 1 2");
+                        "read: 1 2",
+                        "has another value as host_name");
     }
 
     @Test
@@ -80,6 +82,9 @@ class FormerBehaviorIT {
                 createThenApplyWithoutStatus(shop);
                 writeAnnotatedValues(shop);
             }
+            var both = Json.parse("{hostName: old, host_name: new}");
+            System.out.println(
+                    "both: " + Codec.SHARED.decode(NameCases.Peer.class, both).hostName());
         }
 
         private static void createThenApplyWithoutStatus(Workshop shop) {

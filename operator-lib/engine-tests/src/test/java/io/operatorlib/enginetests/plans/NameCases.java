@@ -10,7 +10,9 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
@@ -126,6 +128,42 @@ interface NameCases {
                         "it names the variable",
                         () -> waiting.problems().toString().contains("OPERATOR_LIB_COMPATIBILITY"));
         assertThat(waiting.ready()).isFalse();
+    }
+
+    @Test
+    default void aCrdThatLosesAKeptFieldIsRestored() {
+        var kind = storeWithJavaNames("Replaced");
+        Crd crd = Crd.hub(kind);
+        shop().start(reporting(kind, "url-1").crd(crd));
+        awaitStatus(kind, "url-1");
+        var crds = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
+        var name = new ResourceKey("", crd.name());
+
+        shop().client.apply(crds, name, Json.parse(crd.json()), "gitops", true);
+
+        shop().await(
+                        "it has the field",
+                        () -> shop().client.get(crds, name).toString().contains("databaseId"));
+    }
+
+    @Test
+    default void aChildIsWrittenWithTheNamesOfItsCrd() {
+        var plain = Kind.of("names.example.com", "v1", "Child", PlainPeer.class, Void.class);
+        var child = Kind.of("names.example.com", "v1", "Child", Peer.class, Void.class);
+        shop().start(Operator.named("administrator").crd(Crd.hub(plain)));
+        shop().start(Controller.of(Workshop.APP)
+                .owns(child)
+                .reconcile(seen ->
+                        Plan.of(Workshop.Status.of("")).apply(child.object(seen.ownedMeta("a"), new Peer("h")))));
+        shop().declare("a", "");
+
+        assertThat(shop().get(KindRef.of(child), "a").get("spec")).isEqualTo(json("{'hostName':'h'}"));
+
+        RunningOperator defaulting = shop().launch(Operator.named("defaults")
+                .admission(AdmissionWebhook.of(child).defaults(request -> new Peer("h"))));
+        shop().await(
+                        "a webhook would write another name",
+                        () -> defaulting.problems().toString().contains("[spec.hostName]"));
     }
 
     record LargerPeer(String hostName, @Nullable Integer port) {}

@@ -31,7 +31,7 @@ final class DryRunKubeApi implements KubeApi {
 
     @Override
     public ApiResponse send(ApiRequest request) {
-        if (!request.method().mutating()) {
+        if (!request.method().mutating() || request.path().endsWith("/selfsubjectaccessreviews")) {
             return api.send(request);
         }
         JsonObject before = before(request);

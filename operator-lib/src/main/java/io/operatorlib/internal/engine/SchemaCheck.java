@@ -19,10 +19,12 @@ import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -104,9 +106,7 @@ final class SchemaCheck {
                         + ", which the API server would drop from each write: apply the CRD of this release");
             }
             var kept = schema.findJavaNames();
-            if (!applied) {
-                checkWebhooks(kind, crd.filter(own -> own.versions().size() > 1).isPresent(), kept.values());
-            }
+            checkWebhooks(kind, crd.filter(own -> own.versions().size() > 1).isPresent(), applied, kept);
             if (!kept.isEmpty()) {
                 LOG.warn(
                         "Jackson's annotations do not count where the installed CRD has the Java names; set {}=765abb2c to keep"
@@ -136,17 +136,25 @@ final class SchemaCheck {
         return kinds;
     }
 
-    /** Webhooks do not know the installed CRD. Unless the operator has applied it, it may lack Jackson's names. */
-    private void checkWebhooks(Kind<?, ?> kind, boolean converted, Collection<String> javaNames)
+    /**
+     * Webhooks do not know the installed CRD. If the operator has applied it, it has Jackson's names too, and only the ignored
+     * components of a spec would be lost.
+     */
+    private void checkWebhooks(Kind<?, ?> kind, boolean converted, boolean applied, Map<AnnotatedElement, String> kept)
             throws MissingFieldsException {
-        List<String> written = javaNames.stream()
+        List<String> written = kept.entrySet().stream()
+                .filter(each -> !applied
+                        || (converted
+                                && each.getKey() instanceof Method
+                                && each.getValue().startsWith("spec")))
+                .map(Map.Entry::getValue)
                 .filter(path -> converted
                         || (path.startsWith("spec") && registration.defaulted().contains(kind)))
                 .toList();
         if (!written.isEmpty()) {
             throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + written
-                    + ", but webhooks write those of Jackson's annotations: set " + FormerBehavior.VARIABLE
-                    + "=765abb2c");
+                    + ", but webhooks follow Jackson's annotations: set " + FormerBehavior.VARIABLE
+                    + "=765abb2c, or apply the printed CRD");
         }
     }
 

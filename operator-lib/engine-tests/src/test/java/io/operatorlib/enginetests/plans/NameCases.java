@@ -166,6 +166,24 @@ interface NameCases {
                         () -> defaulting.problems().toString().contains("[spec.hostName]"));
     }
 
+    record PlainLogin(@Nullable String password) {}
+
+    record Login(@JsonIgnore @Nullable String password) {}
+
+    @Test
+    default void anOperatorWaitsWhileItsConversionsWouldDropAnIgnoredComponentOfTheSpec() {
+        var plain = Kind.of("names.example.com", "v1", "Login", PlainLogin.class, Void.class);
+        var annotated = Kind.of(plain.group(), "v1", "Login", Login.class, Void.class);
+        var old = CrdVersion.of(Kind.of(plain.group(), "v1beta1", "Login", PlainLogin.class, Void.class));
+        shop().start(Operator.named("apps").crd(Crd.hub(plain).spoke(old)));
+        shop().stop();
+
+        RunningOperator waiting =
+                shop().launch(Operator.named("apps").crd(Crd.hub(annotated).spoke(old)));
+
+        shop().await("it names the field", () -> waiting.problems().toString().contains("[spec.password]"));
+    }
+
     record LargerPeer(String hostName, @Nullable Integer port) {}
 
     record LargerStatus(String publicUrl, @Nullable String databaseId, PlainPhase phase, List<LargerPeer> allPeers) {}

@@ -91,14 +91,14 @@ final class Definitions {
 
     // region deprecate
     static final Crd DEPRECATED = DEFINITION
-            .release("1.6.0")
+            .revision(6)
             .spoke(CrdVersion.of(OLD_SHOP).preservingUnknown().deprecated("use demo.operatorlib.io/v1"))
             .convertedBy(ConversionWebhook.service("shops", "shop-operator", 443, "/convert"));
     // endregion
 
     // region stop-serving
     static final Crd UNSERVED = DEFINITION
-            .release("1.7.0")
+            .revision(7)
             .spoke(CrdVersion.of(OLD_SHOP)
                     .preservingUnknown()
                     .deprecated("use demo.operatorlib.io/v1")
@@ -107,6 +107,6 @@ final class Definitions {
     // endregion
 
     // region removed
-    static final Crd REMOVED = DEFINITION.release("1.8.0");
+    static final Crd REMOVED = DEFINITION.revision(8);
     // endregion
 }

@@ -1,6 +1,8 @@
 package io.operatorlib.crd;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
@@ -59,6 +61,19 @@ final class CrdClient {
     /** Replaces the CRD. Fails with a conflict if it has changed since it was read. */
     LiveCrd replace(Crd crd, LiveCrd read) {
         return apply(crd, read.resourceVersion());
+    }
+
+    /** Stops serving the other versions. Fails with a conflict if the CRD has changed since it was read. */
+    LiveCrd serveOnlyStoredVersion(LiveCrd read) {
+        var versions = new JsonArray();
+        read.versions()
+                .forEach(version ->
+                        versions.add(Json.with(version, "served", new JsonPrimitive(Json.flag(version, "storage")))));
+        var patch = new JsonObject();
+        patch.add(
+                "metadata", Json.with(new JsonObject(), "resourceVersion", new JsonPrimitive(read.resourceVersion())));
+        patch.add("spec", Json.with(new JsonObject(), "versions", versions));
+        return new LiveCrd(client.mergePatch(CRDS, Json.key(read.json()), patch, fieldManager));
     }
 
     private LiveCrd apply(Crd crd, String resourceVersion) {

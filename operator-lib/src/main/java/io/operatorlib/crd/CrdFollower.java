@@ -173,7 +173,8 @@ public final class CrdFollower {
         }
         boolean first = known.needed().isEmpty();
         boolean newer = live.newerThan(crd) && live.serves(crd.kind().version());
-        if (first && !newer && policy == CrdPolicy.APPLY) {
+        if ((first && !newer && policy == CrdPolicy.APPLY)
+                || !live.findMissingSpecFields(crd).isEmpty()) {
             return new Known(own, false);
         }
         if (first || newer) {

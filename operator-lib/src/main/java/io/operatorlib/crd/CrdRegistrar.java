@@ -5,6 +5,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,6 +132,11 @@ public final class CrdRegistrar {
         }
         if (live.newerThan(crd)) {
             keepExisting(crd, "it is of a newer release, " + live.origin(), serves(live, crd));
+            requireSpecFields(crd, live);
+            if (policy == CrdPolicy.APPLY && live.needsWebhookMissingIn(crd) && client.mayWrite(crd)) {
+                LOG.warn("this release has no webhook, so only its own version is served crd={}", crd);
+                return Optional.of(client.serveOnlyStoredVersion(live));
+            }
             return seen;
         }
         if (policy != CrdPolicy.APPLY || !client.mayWrite(crd)) {
@@ -140,6 +146,7 @@ public final class CrdRegistrar {
                     policy == CrdPolicy.APPLY ? "it may not be written" : "the policy is " + policy,
                     serves(live, crd));
             print(crd);
+            requireSpecFields(crd, live);
             return seen;
         }
         new ReplacementCheck(client, crd).check(live, report);
@@ -154,6 +161,14 @@ public final class CrdRegistrar {
             scheduler.sleep(PROPAGATION_DELAY);
         }
         return Optional.of(now);
+    }
+
+    private static void requireSpecFields(Crd crd, LiveCrd live) {
+        List<String> missing = live.findMissingSpecFields(crd);
+        if (!missing.isEmpty()) {
+            throw new CrdException("the installed CRD " + crd.name() + " lacks " + String.join(", ", missing)
+                    + ", which each write would remove from a resource: apply the CRD of this release or a later one");
+        }
     }
 
     private static boolean serves(LiveCrd live, Crd crd) {

@@ -3,6 +3,7 @@ package io.operatorlib.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.DefinitionDiff;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,32 @@ record LiveCrd(JsonObject json) {
                                 .filter(known -> known.compareTo(ours) >= 0)
                                 .isEmpty())
                         .isPresent();
+    }
+
+    /**
+     * The fields of the spec of a CRD with a revision that this one lacks. The annotations do not tell: an apply of a CRD without
+     * them leaves the former ones in place.
+     */
+    List<String> findMissingSpecFields(Crd crd) {
+        if (crd.schemaRevision() == SchemaRevision.NONE) {
+            return List.of();
+        }
+        return new DefinitionDiff(crd.tree(), json)
+                .changes().stream()
+                        .filter(change -> change.what().equals(DefinitionDiff.FIELD_REMOVED))
+                        .map(CrdChange::where)
+                        .filter(where -> where.startsWith(crd.kind().version() + " .spec."))
+                        .toList();
+    }
+
+    /** Tells whether this CRD serves a version through a webhook, and stores the only version of a CRD with a revision. */
+    boolean needsWebhookMissingIn(Crd crd) {
+        return crd.schemaRevision() != SchemaRevision.NONE
+                && crd.versions().size() == 1
+                && Json.text(json, "spec", "conversion", "strategy").equals("Webhook")
+                && Json.array(List.of(crd.kind().version())).equals(Json.at(json, "status", "storedVersions"))
+                && versions().stream()
+                        .anyMatch(version -> Json.flag(version, "served") && !Json.flag(version, "storage"));
     }
 
     List<JsonObject> versions() {

@@ -37,6 +37,7 @@ final class SpecGuard {
     private final String version;
     private final SpecSchema schema;
     private final Map<ResourceKey, Declared> accepted = new ConcurrentHashMap<>();
+    private final Map<ResourceKey, Declared> withUnknownFields = new ConcurrentHashMap<>();
 
     /**
      * A spec, as text because that takes a tenth of the memory.
@@ -70,15 +71,27 @@ final class SpecGuard {
         } else {
             failure = before.edit() == edit ? findLoss(before, spec) : Optional.empty();
         }
-        failure = failure.or(() -> findUnknownFields(spec));
-        if (failure.isEmpty()) {
+        failure = failure.or(() -> findUnknownFields(spec)).or(() -> findLostUnknownFields(Json.key(resource), now));
+        if (failure.filter(why -> why.reason().equals(Failure.UNKNOWN_FIELDS)).isPresent()) {
+            withUnknownFields.put(Json.key(resource), now);
+        } else if (failure.isEmpty()) {
+            withUnknownFields.remove(Json.key(resource));
             accepted.put(Json.key(resource), now);
         }
         return failure;
     }
 
     private Optional<Failure> findLoss(Declared before, JsonObject spec) {
-        List<String> lost = schema.findLost("spec", Json.parse(before.spec()), spec);
+        return reportLoss(before, schema.findLost("spec", Json.parse(before.spec()), spec));
+    }
+
+    private Optional<Failure> findLostUnknownFields(ResourceKey key, Declared now) {
+        return Optional.ofNullable(withUnknownFields.get(key))
+                .filter(held -> held.uid().equals(now.uid()) && held.edit() == now.edit())
+                .flatMap(held -> reportLoss(held, schema.findUnknown("spec", Json.parse(held.spec()), schema)));
+    }
+
+    private static Optional<Failure> reportLoss(Declared before, List<String> lost) {
         return lost.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Failure.untilChanged(
@@ -137,5 +150,6 @@ final class SpecGuard {
 
     void forget(ResourceKey key) {
         accepted.remove(key);
+        withUnknownFields.remove(key);
     }
 }

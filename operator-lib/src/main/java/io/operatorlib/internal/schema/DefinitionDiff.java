@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The changes from one CRD to another. {@link SchemaDiff} compares their schemas. */
 public final class DefinitionDiff {
+    /** The change of a field that the API server no longer stores. */
+    public static final String FIELD_REMOVED = "field removed";
+
     private final JsonObject before;
     private final JsonObject after;
     private final List<CrdChange> changes = new ArrayList<>();

@@ -199,7 +199,7 @@ final class SchemaDiff {
                 add(
                         kept ? Impact.SAFE : Impact.BREAKING,
                         path + "." + name,
-                        kept ? "no longer described, but kept" : "field removed");
+                        kept ? "no longer described, but kept" : DefinitionDiff.FIELD_REMOVED);
             }
         }
         for (String name : after.keySet()) {

@@ -10,10 +10,12 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Flow.</b> Before this process joins the Service, versions that it does not convert are no longer served.
  * Afterwards, a version that some webhook does not convert is no longer served; a version that all convert is served if
- * the CRD of this release serves it.
+ * the CRD of this release serves it. Only the release of the installed CRD retires a deprecated version, or serves it again.
  *
  * <p><b>Limits.</b> The stored version is never changed. A webhook that does not answer changes nothing: no version is
  * removed or added because of it.
@@ -55,9 +57,24 @@ final class ServedVersions {
 
     /** Tells whether the CRD does not serve this version at the moment, so that the conversion cannot be checked. */
     boolean withheld(Kind<?, ?> spoke) {
-        return client.find(CRDS, new ResourceKey("", spoke.plural() + "." + spoke.group())).stream()
-                .flatMap(live -> entries(live).stream())
-                .anyMatch(entry -> Json.text(entry, "name").equals(spoke.version()) && !Json.flag(entry, "served"));
+        String name = spoke.plural() + "." + spoke.group();
+        return client.find(CRDS, new ResourceKey("", name))
+                .map(live -> entries(live).stream()
+                        .filter(entry -> Json.text(entry, "name").equals(spoke.version()))
+                        .map(entry -> !Json.flag(entry, "served"))
+                        .findFirst()
+                        // a later release may have removed the version
+                        .orElseGet(() -> crds.stream()
+                                .anyMatch(crd -> crd.name().equals(name)
+                                        && SchemaRevision.of(live) > SchemaRevision.of(Json.parse(crd.json())))))
+                .orElse(false);
+    }
+
+    private static boolean isOfSameRelease(Crd crd, JsonObject live) {
+        JsonObject own = Json.parse(crd.json());
+        return Stream.of(SchemaRevision.ANNOTATION, "operatorlib.io/release")
+                .allMatch(key -> Json.text(own, "metadata", "annotations", key)
+                        .equals(Json.text(live, "metadata", "annotations", key)));
     }
 
     /** Stops serving the versions that this process does not convert. */
@@ -111,9 +128,13 @@ final class ServedVersions {
             }
             boolean served = Json.flag(entries.get(i), "served");
             WebhookReplicas.Answer answer = asked.apply(crd, version);
+            boolean retiring = Json.flag(entries.get(i), "deprecated");
             boolean wanted = served
                     ? answer != WebhookReplicas.Answer.NOT_ALL
-                    : answer == WebhookReplicas.Answer.ALL && crd.serves(version);
+                            && !(retiring && !crd.serves(version) && isOfSameRelease(crd, live))
+                    : answer == WebhookReplicas.Answer.ALL
+                            && crd.serves(version)
+                            && (!retiring || isOfSameRelease(crd, live));
             if (served != wanted) {
                 operations.add(operation("replace", "/spec/versions/" + i + "/served", new JsonPrimitive(wanted)));
                 LOG.info(

@@ -225,8 +225,9 @@ class AdmissionOnClustersIT {
                     .withoutHttpServer();
             install(client, "{apiVersion: v1, kind: Namespace, metadata: {name: own}}");
             install(client, "{apiVersion: v1, kind: ServiceAccount, metadata: {name: websites}}");
-            install(client, operator.rbacManifests());
-            documents(operator.rbacManifests()).forEach(role -> install(client, binding(role)));
+            String roles = operator.rbacManifests().replaceAll("(?s)# Optional.*?(---|$)", "$1");
+            install(client, roles);
+            documents(roles).forEach(role -> install(client, binding(role)));
             var account = asServiceAccount(real, folder);
             var running = operator.serve(OperatorEnvironment.of(account));
             try {

@@ -209,6 +209,28 @@ class TwoReleasesBehindOneServiceTest {
     }
 
     @Test
+    void aRetiredVersionStaysRetiredBesideAnOlderReleaseAndAfterARollback() throws Exception {
+        CrdVersion retiring = CrdVersion.of(V0).preservingUnknown().deprecated("use v2");
+        Crd deprecated = Websites.CRD.spoke(retiring).revision(1);
+        Crd unserved = Websites.CRD.spoke(retiring.unserved()).revision(2);
+        behind("127.0.0.2");
+        ConversionWebhookManager old = start(deprecated, NEWER_CONVERSION, "127.0.0.2");
+        register(old, deprecated);
+        await("the older release", old::ready);
+        ConversionWebhookManager young = start(unserved, NEWER_CONVERSION, "127.0.0.3");
+        register(young, unserved);
+
+        // as a replica with an older library does
+        var serve = Json.parse("{patch: [{op: replace, path: '/spec/versions/%d/served', value: true}]}"
+                .formatted(unserved.versions().size() - 1));
+        client.jsonPatch(CRDS, new ResourceKey("", OLDER.name()), "", serve.getAsJsonArray("patch"), "test");
+        await("the version is withdrawn again", () -> !serves("v0"));
+
+        register(young, Websites.CRD.revision(3));
+        await("a release that still has the version", start(unserved, NEWER_CONVERSION, "127.0.0.4")::ready);
+    }
+
+    @Test
     void aReplicaThatDoesNotAnswerBlocksNewVersionsAndRemovesNone() throws Exception {
         behind("127.0.0.2");
         ConversionWebhookManager old = older("127.0.0.2");

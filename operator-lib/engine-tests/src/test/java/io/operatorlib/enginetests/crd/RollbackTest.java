@@ -8,11 +8,16 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.PreserveUnknown;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,6 +140,75 @@ class RollbackTest {
 
             world.patch(SHOP, "{'spec':{'guarded':null,'copies':null,'disks':[{'name':'d'}]}}");
             assertThat(condition(world)).startsWith("True");
+        }
+    }
+
+    @Test
+    void anOlderCrdDoesNotLiftTheHoldOfNewerFields() throws Exception {
+        try (var world = new World()) {
+            replaceOperator(world, NEW.revision(2));
+            create(world, "'guarded':true");
+            replaceOperator(world, OLD.revision(1));
+
+            world.patch(CRD, OLD.revision(1).json());
+            world.patch(SHOP, "{'metadata':{'labels':{'team':'storage'}}}");
+
+            assertThat(condition(world)).contains("False SpecPruned", "spec.guarded");
+            assertThat(reconciled).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"APPLY, 11", "CHECK, 1"})
+    void noOperatorWorksUnderACrdThatLacksItsFieldsWhateverTheRevision(CrdPolicy policy, int installed)
+            throws Exception {
+        try (var world = new World()) {
+            replaceOperator(world, NEW.revision(2));
+            create(world, "'guarded':true");
+            if (policy == CrdPolicy.CHECK) {
+                world.running.remove(0).stop(World.SOON);
+            }
+            reconciled.clear();
+
+            world.patch(CRD, OLD.revision(installed).json());
+            var second = Operator.named("shops")
+                    .crd(NEW.revision(2))
+                    .crdPolicy(policy)
+                    .controller(controller(NEW.kind()));
+            world.sim.process(
+                    "second",
+                    () -> world.server.as(Caller.ADMIN),
+                    ports -> world.running.add(second.start(ports.environment())));
+            world.sim.pass(World.SOON);
+
+            assertThat(world.running)
+                    .isNotEmpty()
+                    .allMatch(
+                            each -> !each.ready() && each.problems().toString().contains("spec.guarded"));
+            assertThat(reconciled).isEmpty();
+
+            world.patch(CRD, NEW.revision(2).json());
+            world.sim.pass(Duration.ofMinutes(2));
+            assertThat(world.running).allMatch(RunningOperator::ready);
+            assertThat(Json.flag(world.find(SHOP).orElseThrow(), "spec", "guarded"))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aReleaseWithoutAWebhookStopsServingTheVersionThatItsSuccessorHasAdded() throws Exception {
+        try (var world = new World()) {
+            var spoke = CrdVersion.of(Kind.of(GROUP, "v2", "Shop", OldSpec.class, Status.class));
+            replaceOperator(
+                    world,
+                    OLD.revision(2)
+                            .spoke(spoke)
+                            .convertedBy(ConversionWebhook.service("default", "shops", 443, "/convert")));
+            replaceOperator(world, OLD.revision(1));
+
+            assertThat(Json.objects(world.find(CRD).orElseThrow(), "spec", "versions"))
+                    .map(version -> Json.flag(version, "served"))
+                    .containsExactly(true, false);
         }
     }
 

@@ -33,7 +33,6 @@ class InstalledRolesE2E {
             "update etcdclusters/finalizers.etcd.database.coreos.com",
             // for a kind that is only watched
             "get endpoints etcd-operator",
-            "list endpoints etcd-operator",
             // for objects that an older operator has left; here there are none of this kind
             "patch etcdrestores.etcd.database.coreos.com",
             // for the renewal of a certificate
@@ -61,7 +60,7 @@ class InstalledRolesE2E {
                     "all objects are migrated and have their conditions",
                     STEP_LIMIT,
                     () -> use.unused().toString(),
-                    () -> InstalledRoles.unused(use).size() == NOT_NEEDED.size());
+                    () -> NOT_NEEDED.containsAll(InstalledRoles.unused(use)));
 
             InstalledRoles.assertNoneRefused(use);
             assertThat(InstalledRoles.unused(use))

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs the pods of a Job until enough of them have succeeded, or too many have failed.
@@ -77,6 +78,10 @@ final class Jobs {
         if (!pause.isZero() && run.missing() > 0) {
             return plan.requeueAfter(
                     deadline.filter(left -> left.compareTo(pause) < 0).orElse(pause));
+        }
+        if (run.hasLostPods()) {
+            // the Job may be deleted already, and its pods collected: the write of the status finds that out
+            return plan;
         }
         List<Integer> free = run.freeIndexes();
         for (int i = 0; i < run.missing() && i < free.size(); i++) {
@@ -151,6 +156,15 @@ final class Jobs {
 
         boolean suspended() {
             return Boolean.TRUE.equals(seen.spec().getSuspend());
+        }
+
+        boolean hasLostPods() {
+            int reported = seen.status().stream()
+                    .flatMap(status -> Stream.of(status.getActive(), status.getFailed(), status.getSucceeded()))
+                    .filter(Objects::nonNull)
+                    .mapToInt(Integer::intValue)
+                    .sum();
+            return reported > pods.size();
         }
 
         /** A pod that ends because it is deleted has not done its work, and one that a suspension ends has not failed. */

@@ -2,7 +2,6 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.Names;
@@ -139,7 +138,7 @@ public record Controller<S, T>(
                 List.of(),
                 List.of(),
                 List.of(),
-                ResourceGauges.none(),
+                resource -> List.of(),
                 WORKERS,
                 DEADLINE,
                 null);

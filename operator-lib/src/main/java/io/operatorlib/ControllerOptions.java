@@ -61,8 +61,7 @@ public final class ControllerOptions {
             throw new IllegalArgumentException(
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
-        return with(new EngineSettings.Loop(
-                new Backoff(first, longest), loop.sources(), loop.afterOwnWrites(), loop.adoption()));
+        return with(new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.adoption()));
     }
 
     /**
@@ -71,16 +70,17 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.afterOwnWrites(), loop.adoption()));
+        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.adoption()));
     }
 
     /**
-     * Calls the reconciler again after each of its own writes. By default that call is left out if the reconciler has read
-     * nothing that the writes have changed, because a pure function would return the same plan. Use this for a reconciler
-     * that depends on more than its observation, or on the {@code resourceVersion} of its own resource.
+     * Has no effect.
+     *
+     * @deprecated remove the call: every reconciler is called again after its own writes
      */
+    @Deprecated(since = "0.2.0")
     public ControllerOptions reconcileAfterOwnWrites() {
-        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), true, loop.adoption()));
+        return this;
     }
 
     /**
@@ -152,7 +152,7 @@ public final class ControllerOptions {
 
     private ControllerOptions with(Adoption more) {
         Adoption all = loop.adoption().and(more);
-        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), loop.afterOwnWrites(), all));
+        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all));
     }
 
     private ControllerOptions with(EngineSettings.Loop changed) {

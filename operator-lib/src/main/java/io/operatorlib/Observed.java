@@ -3,7 +3,6 @@ package io.operatorlib;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
-import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import java.time.Instant;
@@ -39,7 +38,6 @@ public final class Observed<S, T> {
     private final long nonce;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
-    private final ReadParts reads = new ReadParts();
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
@@ -93,7 +91,6 @@ public final class Observed<S, T> {
 
     /** The resource as it was read. */
     public Resource<S, T> resource() {
-        reads.readChanging();
         return resource;
     }
 
@@ -112,7 +109,6 @@ public final class Observed<S, T> {
      * may be outdated.
      */
     public Optional<T> status() {
-        reads.readChanging();
         return Optional.ofNullable(resource.status());
     }
 
@@ -133,7 +129,6 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#owns own} the type
      */
     public <V> List<V> owned(Class<V> type) {
-        reads.read(type);
         return objects(owned, type, type.getSimpleName(), "does not own", ".owns(...)");
     }
 
@@ -144,7 +139,6 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller was not told that it {@code owns} the kind
      */
     public <O extends KubernetesObject> List<O> owned(ObjectKind<O> type) {
-        reads.read(type);
         return objects(owned, Selection.name(type), type.kind(), "does not own", ".owns(...)");
     }
 
@@ -183,7 +177,6 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#watches watch} the type
      */
     public <V> List<V> watched(Class<V> type) {
-        reads.read(type);
         return objects(watched, type, type.getSimpleName(), "does not watch", ".watches(...)");
     }
 
@@ -194,7 +187,6 @@ public final class Observed<S, T> {
      * @throws IllegalArgumentException if the controller was not told that it {@code watches} the kind
      */
     public <O extends KubernetesObject> List<O> watched(ObjectKind<O> type) {
-        reads.read(type);
         return objects(watched, Selection.name(type), type.kind(), "does not watch", ".watches(...)");
     }
 
@@ -260,19 +252,16 @@ public final class Observed<S, T> {
 
     /** The outcome of the last plan for this resource. */
     public Outcome lastOutcome() {
-        reads.readChanging();
         return lastOutcome;
     }
 
     /** The time of this observation. */
     public Instant now() {
-        reads.readChanging();
         return now;
     }
 
     /** A random number for this observation, from which a reconciler can make a new name. For a password, use {@link Plan#generate}. */
     public long nonce() {
-        reads.readChanging();
         return nonce;
     }
 
@@ -295,10 +284,6 @@ public final class Observed<S, T> {
                 .uid(meta().uid())
                 .controller(true)
                 .blockOwnerDeletion(true);
-    }
-
-    ReadParts reads() {
-        return reads;
     }
 
     /** Builds an observation. */

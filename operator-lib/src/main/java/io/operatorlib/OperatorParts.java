@@ -261,7 +261,6 @@ abstract class OperatorParts {
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }
         }
-        return new EngineSettings(
-                namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by), Observed::reads);
+        return new EngineSettings(namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by));
     }
 }

@@ -149,11 +149,6 @@ public final class StoredObject {
         return deleting;
     }
 
-    /** The {@linkplain Fingerprint#withoutStatus fingerprint} of everything except the status. */
-    public long substance() {
-        return substance;
-    }
-
     /** Tells whether it equals another version in everything except the status. */
     public boolean sameButForStatus(StoredObject other) {
         return substance == other.substance;

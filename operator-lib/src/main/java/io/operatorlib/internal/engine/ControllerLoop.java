@@ -86,7 +86,7 @@ final class ControllerLoop<S, T> {
                     queue.add(key);
                 },
                 queue::addUnlessFailing);
-        this.reconciler = new KeyReconciler<>(controller, context, state, metrics::skipped);
+        this.reconciler = new KeyReconciler<>(controller, context, state);
         this.workers = new Workers(scheduler, name, queue, this::begin, this::reconcile, this::late);
         this.watchdog =
                 new Watchdog(state.observer::selected, key -> !(queue.place(key) instanceof WorkQueue.Place.Nowhere));

@@ -2,8 +2,6 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
-import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.Adoption;
 import io.operatorlib.internal.kube.KindRef;
@@ -11,7 +9,6 @@ import io.operatorlib.internal.queue.Backoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,25 +19,23 @@ import org.jspecify.annotations.Nullable;
  * @param skipsForbidden whether the other namespaces are reconciled while one cannot be watched
  * @param loops the settings of controllers, by their kind
  * @param shard null if the operator reconciles all resources
- * @param reads tells what was read of an observation, which is not part of its public API
  */
 public record EngineSettings(
         List<String> namespaces,
         Map<String, String> namespaceLabels,
         boolean skipsForbidden,
         Map<KindRef, Loop> loops,
-        @Nullable ShardSettings shard,
-        Function<Observed<?, ?>, ReadParts> reads) {
+        @Nullable ShardSettings shard) {
     /** The settings of the controllers of one kind. */
-    public record Loop(Backoff backoff, List<EventSource> sources, boolean afterOwnWrites, Adoption adoption) {
-        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), false, Adoption.NONE);
+    public record Loop(Backoff backoff, List<EventSource> sources, Adoption adoption) {
+        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE);
     }
 
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.afterOwnWrites(), loop.adoption()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, reads);
+        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption()));
+        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard);
     }
 
     Loop of(Kind<?, ?> kind) {

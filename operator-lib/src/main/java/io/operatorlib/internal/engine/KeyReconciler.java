@@ -14,7 +14,6 @@ import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
-import io.operatorlib.internal.engine.observe.ReadParts;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.write.PlanExecutor;
@@ -56,13 +55,8 @@ final class KeyReconciler<S, T> {
     private final Scheduler scheduler;
     private final PlanExecutor<S, T> executor;
     private final StatusWriter<S, T> status;
-    private final SettledPlans settled;
-    private final Runnable skipped;
 
-    /** @param skipped called for each reconcile that {@link SettledPlans} saves */
-    KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state, Runnable skipped) {
-        this.settled = new SettledPlans(controller, context.settings.of(controller.kind()));
-        this.skipped = skipped;
+    KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
         this.kind = controller.kind();
         this.name = context.applier(controller);
         this.reconciler =
@@ -110,12 +104,6 @@ final class KeyReconciler<S, T> {
             forget(key);
             return ReconcileResult.of(left.get());
         }
-        Optional<ReconcileResult> known = settled.take(key, state.repeatedWrites.ownEventsOnly(key), state.observer);
-        if (known.isPresent()) {
-            state.repeatedWrites.confirmed(key);
-            skipped.run();
-            return known.get();
-        }
         Duration delay = state.repeatedWrites.begin(key, scheduler.nanoTime());
         if (!delay.isZero()) {
             return ReconcileResult.of(new End.Delayed(delay));
@@ -154,8 +142,6 @@ final class KeyReconciler<S, T> {
             }
         }
         attempt.begin(Failure.PLAN);
-        ReadParts reads = context.settings.reads().apply(from.seen());
-        reads.clear();
         @Nullable Plan<T> plan;
         try {
             plan = reconciler.reconcile(from.seen());
@@ -166,9 +152,7 @@ final class KeyReconciler<S, T> {
         if (plan == null) {
             return withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null"));
         }
-        ReconcileResult result = execute(attempt, from, plan);
-        settled.executed(attempt, from, reads, plan, result);
-        return result;
+        return execute(attempt, from, plan);
     }
 
     private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
@@ -204,7 +188,6 @@ final class KeyReconciler<S, T> {
     }
 
     private ReconcileResult withoutPlan(ReconcileAttempt attempt, Failure failure) {
-        settled.forget(attempt.key()); // only a reconcile takes the failure out of the status again
         var outcome = state.outcomes.failed(attempt.key(), failure, scheduler.now());
         var result = ReconcileResult.of(new End.Failed(failure));
         return switch (report(attempt, outcome)) {
@@ -269,7 +252,6 @@ final class KeyReconciler<S, T> {
     ReconcileResult tookTooLong(ReconcileAttempt attempt, ReconcileResult result) {
         Failure failure = attempt.overdue();
         state.outcomes.failed(attempt.key(), failure, scheduler.now());
-        settled.forget(attempt.key());
         return result.withEnd(new End.Failed(failure));
     }
 
@@ -288,7 +270,6 @@ final class KeyReconciler<S, T> {
 
     private void forget(ResourceKey key) {
         state.outcomes.forget(key);
-        settled.forget(key);
         status.forget(key);
         guard().ifPresent(guard -> guard.forget(key));
         state.pendingWrites.forget(key);

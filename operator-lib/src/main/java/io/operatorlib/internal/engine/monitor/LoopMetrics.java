@@ -58,7 +58,6 @@ public final class LoopMetrics implements QueueMetrics {
     private final Counter panics;
     private final Counter timeouts;
     private final Counter forgotten;
-    private final Counter skipped;
     private final Timer waited;
     private final Timer worked;
     private final Timer reconciled;
@@ -90,7 +89,7 @@ public final class LoopMetrics implements QueueMetrics {
         this.waited = timer("workqueue.queue.duration", queue);
         this.worked = timer("workqueue.work.duration", queue);
         this.forgotten = meters.counter("operatorlib.objects.forgotten", controller);
-        this.skipped = meters.counter("operatorlib.reconciles.skipped", controller);
+        meters.counter("operatorlib.reconciles.skipped", controller); // deprecated: dashboards may name it
     }
 
     /** Registers gauges of the current state of the queue and of the running reconciles. */
@@ -157,10 +156,6 @@ public final class LoopMetrics implements QueueMetrics {
     @Override
     public void taken(long waitedNanos) {
         waited.record(waitedNanos, TimeUnit.NANOSECONDS);
-    }
-
-    public void skipped() {
-        skipped.increment();
     }
 
     public void timedOut() {

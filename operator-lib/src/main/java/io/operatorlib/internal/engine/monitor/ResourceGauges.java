@@ -30,9 +30,8 @@ public final class ResourceGauges<S, T> {
     private static final int MOST = 32;
 
     @SuppressWarnings("UnnecessaryLambda") // its identity tells that a controller has no gauges
-    private static final Function<Object, List<Measure>> NONE = resource -> List.of();
-
     private final Function<Resource<S, T>, List<Measure>> measures;
+
     private final MeterRegistry meters;
     private final Map<ResourceKey, Map<Series, Shown>> all = new HashMap<>();
     private final Map<ResourceKey, Plan.Note> warnings = new ConcurrentHashMap<>();
@@ -40,12 +39,6 @@ public final class ResourceGauges<S, T> {
     public ResourceGauges(Function<Resource<S, T>, List<Measure>> measures, MeterRegistry meters) {
         this.measures = measures;
         this.meters = meters;
-    }
-
-    /** The gauges of a controller that defines none. Always the same function. */
-    @SuppressWarnings("unchecked") // it ignores its argument
-    public static <S, T> Function<Resource<S, T>, List<Measure>> none() {
-        return (Function<Resource<S, T>, List<Measure>>) (Function<?, ?>) NONE;
     }
 
     private record Series(String name, Map<String, String> tags) {}

@@ -120,19 +120,6 @@ public final class RepeatedWrites {
         chains.computeIfAbsent(resource, any -> new Chain()).statusFields = List.copyOf(fields);
     }
 
-    /** Tells whether there were events since the last reconcile began, and all were about its own writes. */
-    public synchronized boolean ownEventsOnly(ResourceKey resource) {
-        var since = causes.get(resource);
-        var chain = chains.get(resource);
-        return since != null && chain != null && chain.caused(since);
-    }
-
-    /** Records that a reconcile was left out, because it would have made the same plan. */
-    public synchronized void confirmed(ResourceKey resource) {
-        causes.remove(resource);
-        unstable.unchanged(resource);
-    }
-
     /**
      * Begins a reconcile, if it is time for it. All replies to earlier writes must have been recorded.
      *

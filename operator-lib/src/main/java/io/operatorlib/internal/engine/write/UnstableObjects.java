@@ -149,14 +149,6 @@ final class UnstableObjects {
         }
     }
 
-    /** Records that a plan would have the same objects as the one before. */
-    synchronized void unchanged(ResourceKey resource) {
-        resources
-                .getOrDefault(resource, Map.of())
-                .keySet()
-                .forEach(write -> unchanged(resource, write.target(), write.part()));
-    }
-
     /** Records after which time the last plan wants the next one. */
     synchronized void asks(ResourceKey resource, Duration interval) {
         if (resources.containsKey(resource)) {

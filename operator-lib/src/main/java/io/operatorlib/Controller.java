@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.NamedReconciler;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.Names;
@@ -350,6 +351,16 @@ public record Controller<S, T>(
     /** Sets the reconciler. */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
         return draft().withReconciler(planner).build();
+    }
+
+    /**
+     * Sets the reconciler, and the name by which children record this controller. With names, later releases can add and reorder
+     * controllers of the same kind, and each still {@linkplain Plan#prune prunes} exactly its own children.
+     *
+     * @param name lower-case letters, digits and {@code -}; unique among the controllers of the kind
+     */
+    public Controller<S, T> reconcile(String name, Reconciler<S, T> planner) {
+        return reconcile(new NamedReconciler<>(name, planner));
     }
 
     /**

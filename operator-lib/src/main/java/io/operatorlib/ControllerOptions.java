@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import com.google.common.collect.Sets;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.access.RequiredPermissions;
@@ -34,18 +35,21 @@ public final class ControllerOptions {
     private final KindRef kind;
     private final EngineSettings.Loop loop;
     private final List<Access> accesses;
+    private final Set<EngineSettings.Flag> flags;
 
     private record Access(KindRef kind, List<String> verbs, Need need) {}
 
-    private ControllerOptions(KindRef kind, EngineSettings.Loop loop, List<Access> accesses) {
+    private ControllerOptions(
+            KindRef kind, EngineSettings.Loop loop, List<Access> accesses, Set<EngineSettings.Flag> flags) {
         this.kind = kind;
         this.loop = loop;
         this.accesses = accesses;
+        this.flags = flags;
     }
 
     /** The default options for the controllers of this kind. */
     public static ControllerOptions of(Kind<?, ?> kind) {
-        return new ControllerOptions(KindRef.of(kind), EngineSettings.Loop.DEFAULT, List.of());
+        return new ControllerOptions(KindRef.of(kind), EngineSettings.Loop.DEFAULT, List.of(), Set.of());
     }
 
     /**
@@ -81,6 +85,22 @@ public final class ControllerOptions {
     @Deprecated(since = "0.2.0")
     public ControllerOptions reconcileAfterOwnWrites() {
         return this;
+    }
+
+    /**
+     * Removes what may protect or hold data only if a plan names it: a finalizer by {@link Plan#release}, so that an early return skips
+     * no cleanup, and a custom resource by {@link Plan#prune(ObjectKind)}. New operators should set this.
+     */
+    public ControllerOptions explicitRemoval() {
+        return with(EngineSettings.Flag.EXPLICIT_REMOVAL);
+    }
+
+    /**
+     * Declares that no mapper or predicate connects a resource with an object in another namespace. A namespace that the operator
+     * {@linkplain Operator#skipForbiddenNamespaces skips} then leaves nothing {@linkplain Observed#unknown unknown} in the others.
+     */
+    public ControllerOptions watchesWithinNamespace() {
+        return with(EngineSettings.Flag.WITHIN_NAMESPACE);
     }
 
     /**
@@ -156,7 +176,7 @@ public final class ControllerOptions {
     }
 
     private ControllerOptions with(EngineSettings.Loop changed) {
-        return new ControllerOptions(kind, changed, accesses);
+        return new ControllerOptions(kind, changed, accesses, flags);
     }
 
     private ControllerOptions with(Access access) {
@@ -164,7 +184,15 @@ public final class ControllerOptions {
             throw new IllegalArgumentException("name one or more of the verbs " + VERBS + ", not " + access.verbs());
         }
         return new ControllerOptions(
-                kind, loop, Stream.concat(accesses.stream(), Stream.of(access)).toList());
+                kind, loop, Stream.concat(accesses.stream(), Stream.of(access)).toList(), flags);
+    }
+
+    private ControllerOptions with(EngineSettings.Flag flag) {
+        return new ControllerOptions(kind, loop, accesses, Set.copyOf(Sets.union(flags, Set.of(flag))));
+    }
+
+    Set<EngineSettings.Flag> flags() {
+        return flags;
     }
 
     KindRef kind() {
@@ -175,9 +203,9 @@ public final class ControllerOptions {
         return loop;
     }
 
-    /** Tells whether these options cannot conflict with others, because they only declare permissions. */
-    boolean onlyPermissions() {
-        return !accesses.isEmpty() && loop.equals(EngineSettings.Loop.DEFAULT);
+    /** Tells whether these options cannot conflict with others, because they only add permissions and flags. */
+    boolean onlyAdds() {
+        return !(accesses.isEmpty() && flags.isEmpty()) && loop.equals(EngineSettings.Loop.DEFAULT);
     }
 
     void addPermissions(RequiredPermissions permissions) {

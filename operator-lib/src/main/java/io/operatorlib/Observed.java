@@ -1,11 +1,15 @@
 package io.operatorlib;
 
+import com.google.common.collect.Maps;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.kube.RememberedValues;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +31,9 @@ public final class Observed<S, T> {
     private static final String NOT_POLLED = "not polled yet";
 
     private final Kind<S, T> kind;
+    private final Resource<S, T> stored;
     private final Resource<S, T> resource;
+    private final List<String> unknown;
     private final Map<Object, List<?>> owned; // by class, or by kind where several have the same class
     private final Map<Object, List<?>> watched;
     private final Map<Class<?>, ExternalState<?>> externalStates;
@@ -41,7 +47,9 @@ public final class Observed<S, T> {
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
-        this.resource = builder.resource;
+        this.stored = builder.resource;
+        this.resource = withoutOwnAnnotations(stored);
+        this.unknown = List.copyOf(builder.unknown);
         this.owned = Map.copyOf(builder.owned);
         this.watched = Map.copyOf(builder.watched);
         this.externalStates = Map.copyOf(builder.externalStates);
@@ -94,7 +102,7 @@ public final class Observed<S, T> {
         return resource;
     }
 
-    /** The metadata of the resource, with its name and labels. */
+    /** The metadata of the resource. The library's own annotations are left out, so all others can be passed on to children. */
     public Meta meta() {
         return resource.meta();
     }
@@ -114,7 +122,62 @@ public final class Observed<S, T> {
 
     /** The value that a plan has {@linkplain Plan#remember remembered} under this key. */
     public Optional<String> remembered(String key) {
-        return Optional.ofNullable(meta().annotations().get(Remembered.annotation(key)));
+        return Optional.ofNullable(stored.meta().annotations().get(Remembered.annotation(key)));
+    }
+
+    /** The key under which the library remembers something about a child. */
+    String keyOf(String topic, ResourceKey child) {
+        return RememberedValues.of(meta().key(), stored.meta().annotations()).keyOf(topic, child, meta().key());
+    }
+
+    /**
+     * Why objects may be missing from this observation, as messages for people; usually empty. The library then prunes nothing. Check it
+     * before you report an object as absent, or {@linkplain Plan#delete delete} one because another is.
+     */
+    public List<String> unknown() {
+        return unknown;
+    }
+
+    /** The same observation of a resource that is not being deleted. */
+    Observed<S, T> withoutDeletion() {
+        var builder = new Builder<>(kind, withMeta(stored, stored.meta().annotations(), null), restMissing);
+        builder.owned.putAll(owned);
+        builder.watched.putAll(watched);
+        builder.externalStates.putAll(externalStates);
+        builder.causes.putAll(causes);
+        builder.notServed.addAll(notServed);
+        builder.unknown.addAll(unknown);
+        return builder.lastOutcome(lastOutcome).now(now).nonce(nonce).build();
+    }
+
+    private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource) {
+        Meta meta = resource.meta();
+        var foreign = Maps.filterKeys(
+                meta.annotations(),
+                name -> !RememberedValues.isAnnotation(name)
+                        && !name.equals(RememberedValues.RESTORED_INTO)
+                        && !name.startsWith(ChildRecord.PREFIX));
+        return foreign.size() == meta.annotations().size()
+                ? resource
+                : withMeta(resource, foreign, meta.deletionTimestamp());
+    }
+
+    private static <S, T> Resource<S, T> withMeta(
+            Resource<S, T> resource, Map<String, String> annotations, @Nullable Instant deletion) {
+        Meta meta = resource.meta();
+        var changed = new Meta(
+                meta.namespace(),
+                meta.name(),
+                meta.uid(),
+                meta.resourceVersion(),
+                meta.generation(),
+                meta.labels(),
+                annotations,
+                meta.owners(),
+                meta.finalizers(),
+                meta.creationTimestamp(),
+                deletion);
+        return new Resource<>(changed, resource.spec(), resource.status());
     }
 
     /** Tells whether the resource is being deleted. */
@@ -296,6 +359,7 @@ public final class Observed<S, T> {
         private final Map<Class<?>, ExternalState<?>> externalStates = new LinkedHashMap<>();
         private final Map<Class<?>, ExternalState.Cause> causes = new LinkedHashMap<>();
         private final Set<KindRef> notServed = new HashSet<>();
+        private final List<String> unknown = new ArrayList<>();
         private Outcome lastOutcome = new Outcome.None();
         private Instant now = Instant.EPOCH;
         private long nonce;
@@ -372,31 +436,21 @@ public final class Observed<S, T> {
 
         /** Marks the resource as being deleted. */
         public Builder<S, T> deleting() {
-            return withMeta(resource.meta().annotations(), now);
+            resource = withMeta(resource, resource.meta().annotations(), now);
+            return this;
         }
 
         /** Adds a value that an earlier plan has {@linkplain Plan#remember remembered}. */
         public Builder<S, T> remembered(String key, String value) {
             var annotations = new LinkedHashMap<>(resource.meta().annotations());
             annotations.put(Remembered.annotation(key), value);
-            return withMeta(annotations, resource.meta().deletionTimestamp());
+            resource = withMeta(resource, annotations, resource.meta().deletionTimestamp());
+            return this;
         }
 
-        private Builder<S, T> withMeta(Map<String, String> annotations, @Nullable Instant deletion) {
-            Meta meta = resource.meta();
-            var changed = new Meta(
-                    meta.namespace(),
-                    meta.name(),
-                    meta.uid(),
-                    meta.resourceVersion(),
-                    meta.generation(),
-                    meta.labels(),
-                    annotations,
-                    meta.owners(),
-                    meta.finalizers(),
-                    meta.creationTimestamp(),
-                    deletion);
-            resource = new Resource<>(changed, resource.spec(), resource.status());
+        /** Adds a reason why objects may be {@linkplain Observed#unknown missing}. */
+        public Builder<S, T> unknown(String why) {
+            unknown.add(why);
             return this;
         }
 

@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import com.google.common.collect.ImmutableSetMultimap;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
@@ -13,6 +14,7 @@ import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
+import io.operatorlib.internal.engine.NamedReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.versions.MigrationScope;
@@ -248,6 +250,8 @@ abstract class OperatorParts {
     }
 
     private EngineSettings engineSettings(@Nullable LeaderElection by) {
+        NamedReconciler.requireDistinct(controllers());
+        var flags = ImmutableSetMultimap.<KindRef, EngineSettings.Flag>builder();
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
         for (ControllerOptions each : options()) {
             if (controllers().stream()
@@ -256,11 +260,19 @@ abstract class OperatorParts {
                         name() + " has options for " + each.kind() + ", but no controller: add .controller(...)");
             }
             FieldManagers.checkForeign(name(), each.loop().adoption());
-            if (!each.onlyPermissions() && loops.put(each.kind(), each.loop()) != null) {
+            flags.putAll(each.kind(), each.flags());
+            if (!each.onlyAdds() && loops.put(each.kind(), each.loop()) != null) {
                 throw new IllegalStateException(
                         name() + " has two ControllerOptions for " + each.kind() + ": combine them");
             }
         }
-        return new EngineSettings(namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by));
+        return new EngineSettings(
+                namespaces(),
+                namespaceLabels(),
+                skipsForbidden(),
+                loops,
+                shardSettings(by),
+                flags.build(),
+                Observed::withoutDeletion);
     }
 }

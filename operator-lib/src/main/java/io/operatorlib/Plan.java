@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
@@ -106,7 +107,8 @@ public record Plan<T>(
 
     /**
      * Stores a value in an annotation of the resource, once the steps before have succeeded. Every later observation has it in
-     * {@link Observed#remembered}, also after a crash. It stays until a plan changes or {@linkplain #forget forgets} it.
+     * {@link Observed#remembered}, also after a crash, a {@code kubectl replace} or a restore. It stays until
+     * a plan changes or {@linkplain #forget forgets} it.
      *
      * <pre>{@code
      * return seen.remembered("welcomed").isPresent() ? plan : plan.run(new SendWelcome()).remember("welcomed", "yes");
@@ -129,9 +131,9 @@ public record Plan<T>(
 
     /**
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. Volume claims,
-     * volumes and namespaces stay: only {@link #prune(Class)} deletes them. Make this the last step, so that nothing is deleted
-     * before its replacement exists. A part that {@linkplain #when waits} or fails {@link #independently} does not stop it.
-     * Children in namespaces that the operator does not watch are not found, so they stay until their owner is deleted.
+     * volumes and namespaces stay: only {@link #prune(Class)} deletes them. The step waits
+     * until all steps before it are done, also those that {@linkplain #when wait} or fail {@link #independently}, and until nothing is
+     * {@linkplain Observed#unknown unknown}.
      */
     public Plan<T> prune() {
         return then(new Step.Prune(null));
@@ -364,11 +366,23 @@ public record Plan<T>(
     }
 
     /**
-     * Keeps a finalizer on the resource. To release a resource that is being deleted, return a plan without it. The
-     * controller must declare it with {@link Controller#finalizer}.
+     * Keeps a finalizer on the resource. The controller must declare it with {@link Controller#finalizer}. It ends with
+     * {@link #release}, and without {@link ControllerOptions#explicitRemoval} also with any plan for a deleted resource that leaves it out.
      */
     public Plan<T> finalizer(String name) {
         return new Plan<>(status, steps, conditions, notes, plus(finalizers, name), requeueAfter);
+    }
+
+    /**
+     * Removes a finalizer from a resource that is being deleted, once the whole cleanup is done: no step has failed or
+     * {@linkplain #when waits}, and its Jobs have succeeded. For any other resource it does nothing.
+     *
+     * <pre>{@code
+     * return plan.apply(lastBackup).when(lastBackup.complete(), dropUser).release(FINALIZER);
+     * }</pre>
+     */
+    public Plan<T> release(String finalizer) {
+        return run(new FinalizerRelease(Objects.requireNonNull(finalizer)));
     }
 
     /** Reconciles the resource again after this time, even if nothing changes. */

@@ -168,7 +168,7 @@ public final class Rollout {
 
     private boolean hasSucceededBefore() {
         return desired instanceof V1Job
-                && seen.remembered(Remembered.keyOf("job", key)).equals(Optional.of(revision));
+                && seen.remembered(seen.keyOf("job", key)).equals(Optional.of(revision));
     }
 
     <T> Plan<T> addedTo(Plan<T> plan) {
@@ -183,7 +183,7 @@ public final class Rollout {
 
     /** A Job gets its TTL only when its success is stored: otherwise it could disappear unseen, and would run again. */
     private <T> Plan<T> run(Plan<T> plan, V1Job job) {
-        String success = Remembered.keyOf("job", key);
+        String success = seen.keyOf("job", key);
         V1JobSpec spec = Objects.requireNonNull(job.getSpec(), () -> this + " has no spec");
         Integer ttl = spec.getTtlSecondsAfterFinished();
         if (live.isEmpty()) {

@@ -134,6 +134,11 @@ public final class Store {
         }
     }
 
+    /** The objects with a {@linkplain StoredObject#formerOwners former owner} of this key, ordered by key. */
+    public List<StoredObject> straysOf(ResourceKey owner) {
+        return ownedBy(indexKey(owner));
+    }
+
     public int size() {
         synchronized (lock) {
             return objects.size();
@@ -329,10 +334,23 @@ public final class Store {
         if (after != null) {
             objects.put(key, after);
             count(after, 1);
-            for (String owner : after.owners()) {
+            for (String owner : indexKeys(after)) {
                 byOwner.computeIfAbsent(owner, uid -> new TreeMap<>()).put(key, after);
             }
         }
+    }
+
+    private static List<String> indexKeys(StoredObject object) {
+        return object.formerOwners().isEmpty()
+                ? object.owners()
+                : object.formerOwners().stream()
+                        .map(record -> indexKey(record.resource()))
+                        .toList();
+    }
+
+    /** No UID has a slash. */
+    private static String indexKey(ResourceKey owner) {
+        return "/" + owner;
     }
 
     private void count(StoredObject object, int sign) {
@@ -341,7 +359,7 @@ public final class Store {
     }
 
     private void unindex(StoredObject object) {
-        for (String owner : object.owners()) {
+        for (String owner : indexKeys(object)) {
             var owned = byOwner.get(owner);
             if (owned != null) {
                 owned.remove(object.key());

@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ChildRecord;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ public final class StoredObject {
     private final String uid;
     private final String resourceVersion;
     private final List<String> owners;
+    private final List<ChildRecord> formerOwners;
     private final boolean deleting;
     private final long substance;
     private final CompressedText text;
@@ -41,6 +43,10 @@ public final class StoredObject {
         this.owners = Json.objects(json, "metadata", "ownerReferences").stream()
                 .map(owner -> Json.text(owner, "uid"))
                 .toList();
+        this.formerOwners = owners.isEmpty()
+                ? List.copyOf(
+                        ChildRecord.of(json).stream().filter(ChildRecord::owned).toList())
+                : List.of();
         this.deleting = !Json.text(json, "metadata", "deletionTimestamp").isEmpty();
         this.substance = Fingerprint.withoutStatus(json);
         this.text = text;
@@ -96,6 +102,7 @@ public final class StoredObject {
         this.uid = whole.uid;
         this.resourceVersion = whole.resourceVersion;
         this.owners = List.copyOf(whole.owners);
+        this.formerOwners = whole.formerOwners;
         this.deleting = whole.deleting;
         this.substance = whole.substance;
         this.text = NO_CONTENT;
@@ -142,6 +149,11 @@ public final class StoredObject {
     /** The UIDs of the owners. */
     public List<String> owners() {
         return owners;
+    }
+
+    /** If the object has lost its owner references, the resources whose child it was. */
+    public List<ChildRecord> formerOwners() {
+        return formerOwners;
     }
 
     /** Tells whether the object is being deleted, and still exists because of its finalizers or its grace period. */

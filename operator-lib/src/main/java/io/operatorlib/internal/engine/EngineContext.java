@@ -83,7 +83,11 @@ final class EngineContext {
                 .map(controller -> settings.of(controller.kind()).adoption())
                 .toList();
         adoptions.forEach(adoption -> caches.keepEntriesOf(adoption.managers()));
-        this.managers = new FieldManagers(operator, primary, adoptions);
+        this.managers = new FieldManagers(
+                operator,
+                controllers,
+                controllers.stream().map(NamedReconciler::nameOf).toList(),
+                adoptions);
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(own -> new Claims(own, client, threads, namespaces, readiness, operator));
         this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));

@@ -1,7 +1,9 @@
 package io.operatorlib.internal.engine;
 
+import com.google.common.collect.SetMultimap;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
+import io.operatorlib.Observed;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.Adoption;
 import io.operatorlib.internal.kube.KindRef;
@@ -25,7 +27,21 @@ public record EngineSettings(
         Map<String, String> namespaceLabels,
         boolean skipsForbidden,
         Map<KindRef, Loop> loops,
-        @Nullable ShardSettings shard) {
+        @Nullable ShardSettings shard,
+        SetMultimap<KindRef, Flag> flags,
+        BeforeDeletion beforeDeletion) {
+    /** The options of a kind that cannot conflict with others: see {@link io.operatorlib.ControllerOptions}. */
+    public enum Flag {
+        EXPLICIT_REMOVAL,
+        WITHIN_NAMESPACE
+    }
+
+    /** Takes the deletion out of an observation, which is not part of its public API. */
+    @FunctionalInterface
+    public interface BeforeDeletion {
+        <S, T> Observed<S, T> of(Observed<S, T> seen);
+    }
+
     /** The settings of the controllers of one kind. */
     public record Loop(Backoff backoff, List<EventSource> sources, Adoption adoption) {
         public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE);
@@ -35,7 +51,11 @@ public record EngineSettings(
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
         quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard);
+        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, flags, beforeDeletion);
+    }
+
+    boolean has(Kind<?, ?> kind, Flag flag) {
+        return flags.containsEntry(KindRef.of(kind), flag);
     }
 
     Loop of(Kind<?, ?> kind) {

@@ -10,6 +10,7 @@ import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.RelatedObjects;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.queue.Priority;
@@ -17,6 +18,7 @@ import io.operatorlib.internal.queue.WorkQueue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Maps watch events to the resources that have to be reconciled, and adds their keys to the queue. An event concerns
@@ -98,6 +100,7 @@ final class EventMapper<S, T> {
                 change -> {
                     wakeWaiting(selector.kind(), change);
                     childChanged(selector.kind(), change);
+                    strayChanged(selector.kind(), change);
                 },
                 () -> servedChanged(caches, selector.kind()));
     }
@@ -183,6 +186,15 @@ final class EventMapper<S, T> {
         } else {
             add(after.key(), kind, change, before == null ? "it was created" : "it has changed");
         }
+    }
+
+    private void strayChanged(KindRef kind, Change change) {
+        Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
+                .flatMap(child -> child.formerOwners().stream())
+                .filter(record -> record.isOf(state.observer.primary()))
+                .map(ChildRecord::resource)
+                .distinct()
+                .forEach(key -> add(key, kind, change, change.key() + ", which has no owner any more, has changed"));
     }
 
     private void childChanged(KindRef kind, Change change) {

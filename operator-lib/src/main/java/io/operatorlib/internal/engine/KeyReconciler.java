@@ -4,16 +4,19 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
+import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.write.PlanExecutor;
@@ -72,7 +75,13 @@ final class KeyReconciler<S, T> {
                 context.managers,
                 context.applier(controller));
         var runner = new StepRunner<>(controller, context.codec, context.caches, writer, scheduler);
-        this.executor = new PlanExecutor<>(controller, runner, writer, state.poller, scheduler);
+        this.executor = new PlanExecutor<>(
+                controller,
+                runner,
+                writer,
+                state.poller,
+                scheduler,
+                context.settings.has(kind, EngineSettings.Flag.EXPLICIT_REMOVAL));
         this.status = new StatusWriter<>(controller, context.codec, context.caches, writer, scheduler);
     }
 
@@ -112,7 +121,7 @@ final class KeyReconciler<S, T> {
         Optional<Snapshot<S, T>> snapshot;
         Optional<Failure> held;
         try {
-            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown);
+            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown, gaps(key));
             held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
@@ -126,6 +135,22 @@ final class KeyReconciler<S, T> {
         state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());
         return held.isPresent() ? withoutPlan(attempt, held.get()) : reconcile(attempt, snapshot.get());
+    }
+
+    private Gaps gaps(ResourceKey key) {
+        boolean local = !key.namespace().isEmpty() && context.settings.has(kind, EngineSettings.Flag.WITHIN_NAMESPACE);
+        return state.observer.gaps(key, () -> local ? List.of() : context.readiness.heldBack());
+    }
+
+    /** The steps that a deleted resource would have if it stayed. If the reconciler does not tell, all steps count as cleanup. */
+    private List<Step> planWithoutDeletion(Observed<S, T> seen) {
+        try {
+            return reconciler
+                    .reconcile(context.settings.beforeDeletion().of(seen))
+                    .steps();
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            return List.of(); // a spec that no plan can serve must not block its own cleanup
+        }
     }
 
     private Optional<SpecGuard> guard() {
@@ -157,7 +182,7 @@ final class KeyReconciler<S, T> {
 
     private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
             throws InterruptedException {
-        ReconcileResult executed = executor.execute(attempt, from, plan);
+        ReconcileResult executed = executor.execute(attempt, from, plan, () -> planWithoutDeletion(from.seen()));
         if (executed.end() instanceof End.Stale) {
             return executed;
         }
@@ -271,6 +296,7 @@ final class KeyReconciler<S, T> {
     private void forget(ResourceKey key) {
         state.outcomes.forget(key);
         status.forget(key);
+        executor.forget(key);
         guard().ifPresent(guard -> guard.forget(key));
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);

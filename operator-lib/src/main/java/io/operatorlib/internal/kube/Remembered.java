@@ -5,6 +5,7 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Fingerprint;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * the same in every release; otherwise an upgrade would run Jobs again.
  */
 public final class Remembered {
-    private static final String PREFIX = "remembered.operatorlib.io/";
+    static final String PREFIX = "remembered.operatorlib.io/";
 
     /** All annotations of an object share 256 KiB, and each watch event carries them. */
     private static final int LONGEST_VALUE = 4096;
 
     private static final int LONGEST_KEY = 63;
     private static final int HASH_DIGITS = 8;
+    private static final Pattern ABOUT_CHILD = Pattern.compile("(job|secret|replicas|child)\\..*-[0-9a-f]{8}");
 
     private Remembered() {}
 
@@ -41,15 +43,29 @@ public final class Remembered {
         }
     }
 
-    /** The key under which the library remembers something about a child. A copy of the resource has other keys. */
+    /** The key under which the library remembers something about a child. */
     public static String keyOf(String topic, ResourceKey child) {
         return hashed(topic + "." + child.name(), child.namespace() + "/" + child.name());
     }
 
     /** The beginning of a name and the hash of an identity, in at most 63 characters. */
     public static String hashed(String name, String identity) {
-        String start = Texts.shortened(name, LONGEST_KEY - HASH_DIGITS - 1).replaceFirst("\\.$", "");
+        return hashed(name, identity, LONGEST_KEY);
+    }
+
+    static String hashed(String name, String identity, int longest) {
+        String start = Texts.shortened(name, longest - HASH_DIGITS - 1).replaceFirst("\\.$", "");
         return start + "-" + hash(new JsonPrimitive(identity)).substring(0, HASH_DIGITS);
+    }
+
+    /** Tells whether the library has made a key, for something that it has observed of a child. */
+    public static boolean isAboutChild(String key) {
+        return ABOUT_CHILD.matcher(key).matches();
+    }
+
+    /** Tells whether a key is this start and a hash, with nothing cut off. */
+    static boolean isHashed(String key, String start) {
+        return key.startsWith(start) && key.length() == start.length() + HASH_DIGITS && key.length() < LONGEST_KEY - 1;
     }
 
     /** Sixteen hexadecimal digits. */

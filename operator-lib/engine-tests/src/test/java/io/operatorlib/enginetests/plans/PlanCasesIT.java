@@ -18,7 +18,17 @@ import testsupport.Programs;
 /** Ordinary situations of a plan, on a real API server. Each has a namespace of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
-class PlanCasesIT implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases, NameCases {
+class PlanCasesIT
+        implements AdoptionCases,
+                OwnerCases,
+                FieldCases,
+                StatusCases,
+                ChildCases,
+                RolloutCases,
+                NameCases,
+                PruneCases,
+                CleanupCases,
+                MemoryCases {
     private KubeApiServerProcess server;
     private Workshop shop;
     private int number;

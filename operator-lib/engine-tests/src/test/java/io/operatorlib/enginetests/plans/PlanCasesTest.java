@@ -11,7 +11,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Ordinary situations of a plan, on the API server for tests. */
-class PlanCasesTest implements AdoptionCases, OwnerCases, FieldCases, StatusCases, ChildCases, RolloutCases, NameCases {
+class PlanCasesTest
+        implements AdoptionCases,
+                OwnerCases,
+                FieldCases,
+                StatusCases,
+                ChildCases,
+                RolloutCases,
+                NameCases,
+                PruneCases,
+                CleanupCases,
+                MemoryCases {
     private final Workshop shop = Workshop.simulated();
 
     @Override

@@ -70,6 +70,7 @@ final class Workshop implements AutoCloseable {
     private final @Nullable Sim sim;
     private final KubeApi api;
     private final Scheduler scheduler;
+    private final List<String> namespaces = new ArrayList<>();
     private final List<RunningOperator> running = new ArrayList<>();
     private final List<ApiRequest> writes = new CopyOnWriteArrayList<>();
     private final List<String> forbidden = new CopyOnWriteArrayList<>();
@@ -81,8 +82,15 @@ final class Workshop implements AutoCloseable {
         this.scheduler = scheduler;
         this.namespace = namespace;
         this.client = new KubeClient(api);
-        client.create(
-                KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + namespace + "'}}"), "user");
+        addNamespace();
+    }
+
+    /** Creates one more namespace, which later operators watch too. */
+    String addNamespace() {
+        String name = namespace + "-b".repeat(namespaces.size());
+        client.create(KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + name + "'}}"), "user");
+        namespaces.add(name);
+        return name;
     }
 
     static Workshop simulated() {
@@ -115,7 +123,7 @@ final class Workshop implements AutoCloseable {
     /** Starts an operator, which need not become ready. */
     RunningOperator launch(Operator operator) {
         int count = running.size();
-        Operator here = operator.namespaces(List.of(namespace));
+        Operator here = operator.namespaces(List.copyOf(namespaces));
         if (sim == null) {
             running.add(here.start(OperatorEnvironment.of(watched(), scheduler)));
         } else {
@@ -158,9 +166,21 @@ final class Workshop implements AutoCloseable {
 
             @Override
             public ApiWatch watch(ApiRequest request) {
-                return api.watch(request);
+                return forbidden.stream().anyMatch(request.path()::contains)
+                        ? new ForbiddenWatch(403, "{}")
+                        : api.watch(request);
             }
         };
+    }
+
+    private record ForbiddenWatch(int status, String refusal) implements ApiWatch {
+        @Override
+        public Next next(Duration atMost) {
+            return new Ended();
+        }
+
+        @Override
+        public void close() {}
     }
 
     /** Refuses the operator's requests for a resource, such as {@code pods}. */
@@ -229,6 +249,23 @@ final class Workshop implements AutoCloseable {
                 json("{'metadata':{'name':'" + name + "'},'spec':{'text':'" + text + "'}}"),
                 "user",
                 true);
+    }
+
+    /** Waits until the condition Reconciled of the resource {@code a} begins with this status and reason. */
+    void awaitOutcome(String start) {
+        await(start, () -> said("a", "Reconciled").startsWith(start));
+    }
+
+    /** Creates a saved object without its UID, owners and status. Velero then restores the managed fields. */
+    void restore(KindRef kind, JsonObject saved, String into, boolean managedFields) {
+        JsonObject object = saved.deepCopy();
+        object.remove("status");
+        Json.object(object, "metadata").keySet().retainAll(List.of("name", "labels", "annotations", "finalizers"));
+        JsonObject created = client.create(kind, into, object, "restore");
+        if (managedFields) {
+            String entries = "{'metadata':{'managedFields':" + Json.at(saved, "metadata", "managedFields") + "}}";
+            client.mergePatch(kind, Json.key(created), json(entries), "restore");
+        }
     }
 
     ResourceKey key(String name) {

@@ -26,6 +26,9 @@ public final class FailureCauses {
         if (reason.equals(Failure.DEADLINE)) {
             return Cause.DEADLINE_EXCEEDED;
         }
+        if (reason.equals(StepRefusedException.INCOMPLETE)) {
+            return Cause.UNDECODABLE;
+        }
         if (step.startsWith(PERFORM)) {
             return Cause.ACTION_FAILED;
         }
@@ -50,6 +53,7 @@ public final class FailureCauses {
             case "Undecodable", "WatchFailed", Failure.UNKNOWN_FIELDS, Failure.SPEC_PRUNED -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
+            case StepRefusedException.WAITING, StepRefusedException.IN_DOUBT, StepRefusedException.MOVED -> Cause.OTHER;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;
             default -> unlisted(reason);

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.attempt;
 
+import java.util.Set;
+
 /** Thrown if the library itself refuses a step, because carrying it out would do damage. */
 public final class StepRefusedException extends RuntimeException {
     /** An object with the desired name exists, and belongs to somebody else. */
@@ -23,6 +25,18 @@ public final class StepRefusedException extends RuntimeException {
     /** The object can be created only when its predecessor is gone. */
     public static final String REPLACING = "Replacing";
 
+    /** The step cannot be taken back, and one that it depends on is not done. */
+    public static final String WAITING = "Waiting";
+
+    /** The step cannot be taken back, and the observation may lack objects. */
+    public static final String INCOMPLETE = "ObservationIncomplete";
+
+    /** A child that the plan does not contain may or may not be this controller's to prune. */
+    public static final String IN_DOUBT = "OwnershipInDoubt";
+
+    /** The resource was restored or copied from another namespace, and nothing tells which. */
+    public static final String MOVED = "NamespaceChanged";
+
     private static final long serialVersionUID = 1;
 
     private final String reason;
@@ -35,7 +49,8 @@ public final class StepRefusedException extends RuntimeException {
 
     /** Tells whether the step is only delayed, so that later steps which add objects need not wait for it. */
     public boolean heldBack() {
-        return reason.equals(UNSTABLE) || reason.equals(REVERTED) || reason.equals(REPLACING);
+        return Set.of(UNSTABLE, REVERTED, REPLACING, WAITING, INCOMPLETE, IN_DOUBT)
+                .contains(reason);
     }
 
     /** The reason for the condition {@code Reconciled}. */

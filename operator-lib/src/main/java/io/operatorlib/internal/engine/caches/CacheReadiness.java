@@ -84,6 +84,11 @@ public final class CacheReadiness {
         });
     }
 
+    /** The namespaces that are held back, in alphabetical order. */
+    public List<String> heldBack() {
+        return skippable.stream().filter(this::holdsBack).sorted().toList();
+    }
+
     private boolean any(String namespace, Predicate<Informer> test) {
         return skippable.contains(namespace)
                 && caches.informersIn(namespace).stream().anyMatch(test);

@@ -340,6 +340,13 @@ public final class Caches {
             return sorted(near(owner).stream().flatMap(informer -> informer.store().ownedBy(uid).stream()));
         }
 
+        /** The children of a resource that have lost their owner reference, ordered by key. */
+        public List<StoredObject> straysOf(KindRef kind, ResourceKey owner) {
+            return sorted(near(owner).stream()
+                    .flatMap(informer -> informer.store().straysOf(owner).stream())
+                    .filter(child -> child.formerOwners().stream().anyMatch(record -> record.isOf(kind))));
+        }
+
         /** The objects of one namespace, ordered by key. */
         public List<StoredObject> in(String namespace) {
             return sorted(covering(namespace).stream().flatMap(informer -> informer.store().in(namespace).stream()));

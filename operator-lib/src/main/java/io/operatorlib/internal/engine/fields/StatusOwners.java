@@ -37,15 +37,15 @@ public final class StatusOwners {
     /**
      * The owners of an object's whole status.
      *
-     * @param manager the field manager of the controller's status writes
+     * @param manager tells the field managers of the controller's status writes
      * @param custom whether the kind has a CRD
      */
-    public static StatusOwners of(JsonObject object, String manager, boolean custom) {
+    public static StatusOwners of(JsonObject object, Predicate<String> manager, boolean custom) {
         var ours = new JsonObject();
         var others = new JsonObject();
         for (JsonObject entry : statusEntries(object)) {
             JsonObject fields = Json.object(ManagedFields.fields(entry), "f:status");
-            if (Json.text(entry, "manager").equals(manager)) {
+            if (manager.test(Json.text(entry, "manager"))) {
                 ours = ours.isEmpty() ? fields : ManagedFields.union(ours, fields);
             } else {
                 others = ManagedFields.union(others, fields);

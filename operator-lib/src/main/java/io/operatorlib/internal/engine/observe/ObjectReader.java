@@ -10,8 +10,10 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
+import io.operatorlib.internal.kube.RememberedValues;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -28,10 +30,19 @@ record ObjectReader(Codec codec) {
      */
     <S, T> Resource<S, T> resource(Kind<S, T> kind, StoredObject stored, Supplier<JsonObject> json) {
         try {
-            return shared(stored, kind, () -> codec.resource(kind, json.get()));
+            return shared(stored, kind, () -> codec.resource(kind, withRememberedValues(json.get())));
         } catch (CodecException e) {
             throw new UndecodableException(kind.kind() + " " + stored.key(), e);
         }
+    }
+
+    private static JsonObject withRememberedValues(JsonObject resource) {
+        if (!RememberedValues.isBehindCopy(resource)) {
+            return resource;
+        }
+        JsonObject patch = Json.with(
+                new JsonObject(), "annotations", RememberedValues.of(resource).toPatch(resource));
+        return Json.with(resource, "metadata", Json.merged(resource.get("metadata"), patch));
     }
 
     /**

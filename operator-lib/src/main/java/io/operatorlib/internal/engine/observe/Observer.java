@@ -77,16 +77,46 @@ public final class Observer<S, T> {
      * @throws UndecodableException if the resource, or an object that belongs to its observation, cannot be decoded: a
      *     child that cannot be decoded is not an absent child
      */
-    public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, ExternalStates states) {
+    public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, ExternalStates states, Gaps gaps) {
         return selected(key).map(stored -> {
             JsonObject object = stored.json();
-            return new Snapshot<>(object, observed(stored, () -> object, lastOutcome, states));
+            var seen = observed(stored, () -> object, lastOutcome, states);
+            gaps.all().forEach(seen::unknown);
+            return new Snapshot<>(object, seen.build(), gaps, () -> false);
         });
+    }
+
+    /**
+     * What the next observation of a resource may lack. A mapper or a predicate can connect it with an object in any namespace.
+     *
+     * @param skipped the namespaces whose caches are not fit to be observed
+     */
+    public Gaps gaps(ResourceKey key, Supplier<List<String>> skipped) {
+        var open = new ArrayList<Selection<?, ?>>(key.namespace().isEmpty() ? controller.owned() : List.of());
+        var unreadable = new ArrayList<String>();
+        for (RelatedObjects<S, T, ?, ?> each : watched) {
+            if (each instanceof WatchedObjects<S, T, ?, ?> objects) {
+                open.add(objects.selection());
+                objects.unreadableBeside(key).forEach(unreadable::add);
+            }
+        }
+        if (open.isEmpty()) {
+            return Gaps.NONE;
+        }
+        var namespaces = skipped.get().stream()
+                .filter(namespace -> open.stream()
+                        .map(WatchSelector::of)
+                        .anyMatch(selector -> selector.kind().namespaced()
+                                && caches.of(selector).covers(new ResourceKey(namespace, ""))))
+                .map(namespace -> "the operator cannot watch the namespace " + namespace
+                        + ": install its Role there, or remove it from the operator's namespaces")
+                .toList();
+        return new Gaps(namespaces, unreadable);
     }
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
     public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states) {
-        return observed(resource, resource::json, lastOutcome, states);
+        return observed(resource, resource::json, lastOutcome, states).build();
     }
 
     /** The resource, if it exists and its namespace is selected. */
@@ -149,7 +179,7 @@ public final class Observer<S, T> {
         return KindRef.of(controller.kind());
     }
 
-    private Observed<S, T> observed(
+    private Observed.Builder<S, T> observed(
             StoredObject stored, Supplier<JsonObject> object, Outcome lastOutcome, ExternalStates states) {
         Kind<S, T> kind = controller.kind();
         Resource<S, T> resource = reader.resource(kind, stored, object);
@@ -162,7 +192,7 @@ public final class Observer<S, T> {
         controller
                 .observations()
                 .forEach(observed -> addExternalState(builder, observed.type(), states.of(stored, observed.type())));
-        return builder.build();
+        return builder;
     }
 
     private <C extends KubernetesObject, V> void addOwned(

@@ -4,14 +4,20 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
+import java.util.function.BooleanSupplier;
 
 /**
  * One observation of a resource.
  *
  * @param object the resource as the API server sent it
  * @param seen the observation that the reconciler receives
+ * @param cleanup tells whether the present step belongs to the cleanup of a deleted resource
  */
-public record Snapshot<S, T>(JsonObject object, Observed<S, T> seen) {
+public record Snapshot<S, T>(JsonObject object, Observed<S, T> seen, Gaps gaps, BooleanSupplier cleanup) {
+    public Snapshot<S, T> withCleanup(BooleanSupplier test) {
+        return new Snapshot<>(object, seen, gaps, test);
+    }
+
     public Meta meta() {
         return seen.meta();
     }

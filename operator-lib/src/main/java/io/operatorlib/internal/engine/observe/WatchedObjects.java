@@ -100,6 +100,14 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         return unreadable.size();
     }
 
+    /** Why objects beside a resource cannot be read. The condition is read back, so it must not name them as a failure would. */
+    Stream<String> unreadableBeside(ResourceKey resource) {
+        return unreadable.values().stream()
+                .filter(object -> object.isBeside(resource))
+                .map(object -> "the watched object " + object.stored().key() + " ("
+                        + selector.kind().kind() + ") cannot be read: see the operator's log");
+    }
+
     private boolean mapped() {
         return answers == null;
     }

@@ -52,21 +52,18 @@ final class Applier {
 
     /** Applies an object that does not exist. */
     void create(ReconcileAttempt attempt, DesiredObject desired, Meta resource) {
+        owners.record(desired, new JsonObject(), resource);
         send(attempt, desired, desired.requiring("resourceVersion", NO_VERSION));
-        owners.applies(desired, resource);
     }
 
     /** Applies an object that exists, and tells whether that changed it. */
     boolean update(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         ObjectRef target = desired.target();
-        if (BuiltInKinds.known(target.kind()).isPresent()) {
-            LiveOrder.keep(desired.json(), live);
-        }
+        complete(desired, live, resource);
         boolean inherits = !adoptable(desired, live, resource).isEmpty();
         if (!inherits && unchanged(desired, live)) {
-            owners.applies(desired, resource);
             writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.APPLIED);
-            return takeOverFromFormer(attempt, target, live);
+            return takeOverFromFormer(attempt, target, live, resource);
         }
         owners.check(desired, live, resource);
         writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), live, () -> {
@@ -76,10 +73,22 @@ final class Applier {
             JsonObject guarded = adopts || resource.deleting()
                     ? desired.requiring("resourceVersion", Json.resourceVersion(checked))
                     : desired.requiring("uid", Json.uid(live));
-            takeOverFromFormer(attempt, target, send(attempt, desired, guarded));
+            takeOverFromFormer(attempt, target, send(attempt, desired, guarded), resource);
         });
-        owners.applies(desired, resource);
         return true;
+    }
+
+    /** Tells whether an apply would change nothing. */
+    boolean isApplied(DesiredObject desired, JsonObject live, Meta resource) {
+        complete(desired, live, resource);
+        return unchanged(desired, live);
+    }
+
+    private void complete(DesiredObject desired, JsonObject live, Meta resource) {
+        owners.record(desired, live, resource);
+        if (BuiltInKinds.known(desired.target().kind()).isPresent()) {
+            LiveOrder.keep(desired.json(), live);
+        }
     }
 
     private boolean unchanged(DesiredObject desired, JsonObject live) {
@@ -168,8 +177,8 @@ final class Applier {
                         && !Json.uid(live).equals(resource.uid()));
     }
 
-    private boolean takeOverFromFormer(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
-        return unlessStale(attempt, target, () -> writer.takeOver(attempt, target, object));
+    private boolean takeOverFromFormer(ReconcileAttempt attempt, ObjectRef target, JsonObject object, Meta resource) {
+        return unlessStale(attempt, target, () -> writer.takeOver(attempt, target, object, resource));
     }
 
     private <R> R unlessStale(ReconcileAttempt attempt, ObjectRef target, Supplier<R> request) {

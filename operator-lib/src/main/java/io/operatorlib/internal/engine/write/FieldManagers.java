@@ -1,14 +1,25 @@
 package io.operatorlib.internal.engine.write;
 
+import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
+import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The names under which the controllers of an operator apply objects. An apply removes the fields that the same manager
@@ -37,30 +48,52 @@ public final class FieldManagers {
 
     private static final int LONGEST_KIND = 60;
 
+    private static final Logger LOG = LoggerFactory.getLogger(FieldManagers.class);
+
     private final String operator;
     private final String prefix;
     private final List<KindRef> kinds;
     private final List<Adoption> adoptions;
     private final List<String> current = new ArrayList<>();
+    private final List<String> identities = new ArrayList<>();
+    private final Map<KindRef, Siblings> siblings = new HashMap<>();
     private @Nullable Long waitingSince;
 
     /**
-     * @param kinds the kind that each controller reconciles
+     * @param names the name of each controller; empty where it has none
      * @param adoptions what each controller takes over from other programs
      */
-    public FieldManagers(String operator, List<KindRef> kinds, List<Adoption> adoptions) {
+    public FieldManagers(
+            String operator, List<Controller<?, ?>> controllers, List<String> names, List<Adoption> adoptions) {
         this.adoptions = List.copyOf(adoptions);
         this.operator = Texts.shortened(operator, LONGEST);
-        this.kinds = List.copyOf(kinds);
+        this.kinds = controllers.stream()
+                .map(controller -> KindRef.of(controller.kind()))
+                .toList();
         this.prefix = Texts.shortened(operator, LONGEST_PREFIX) + "/";
-        for (KindRef kind : kinds) {
-            current.add(kinds.size() == 1 ? this.operator : unused(prefix + name(kind)));
+        List<String> given = Streams.zip(kinds.stream(), names.stream(), ChildRecord::identify)
+                .toList();
+        for (int i = 0; i < kinds.size(); i++) {
+            KindRef kind = kinds.get(i);
+            String identity = given.get(i);
+            boolean ambiguous = Collections.frequency(given, identity) > 1;
+            identities.add(ambiguous ? ChildRecord.identify(kind, ChildRecord.UNNAMED) : identity);
+            current.add(
+                    kinds.size() == 1
+                            ? this.operator
+                            : unused(prefix + (names.get(i).isEmpty() ? name(kind) : identity)));
+            siblings.computeIfAbsent(kind, any -> new Siblings()).add(current.get(i), controllers.get(i));
+            if (ambiguous && given.indexOf(identity) == i) {
+                LOG.warn(
+                        "several controllers of one kind are known only by their order: name them with Controller.reconcile(name, reconciler) kind={}",
+                        kind);
+            }
         }
     }
 
     /** Refuses to adopt the operator's own fields: each apply would undo the patches, and the other controllers' applies. */
     public static void checkForeign(String operator, Adoption adoption) {
-        var own = new FieldManagers(operator, List.of(), List.of());
+        var own = new FieldManagers(operator, List.of(), List.of(), List.of());
         for (String manager : adoption.managers()) {
             if (own.ours(manager)) {
                 throw new IllegalStateException("the field manager " + manager + " counts as " + operator
@@ -85,6 +118,42 @@ public final class FieldManagers {
     /** The manager of the controller with this index. */
     public String of(int controller) {
         return current.get(controller);
+    }
+
+    /** How a {@link ChildRecord} names the controller with this manager. */
+    String identity(String applier) {
+        return identities.get(current.indexOf(applier));
+    }
+
+    boolean isIdentity(String controller) {
+        return identities.contains(controller);
+    }
+
+    Siblings siblings(KindRef kind) {
+        return Objects.requireNonNull(siblings.get(kind), "the kind of a controller");
+    }
+
+    /** Tells whether a controller of this kind may have applied an object. */
+    boolean hasApplied(KindRef kind, JsonObject object) {
+        return applied(object).stream()
+                .map(entry -> Json.text(entry, "manager"))
+                .anyMatch(manager -> current.contains(manager)
+                        ? kinds.get(current.indexOf(manager)).equals(kind)
+                        : ours(manager));
+    }
+
+    /**
+     * The managers under which a controller without a name has applied a child before the order of the controllers changed. They hold
+     * no field that its present manager lacks, but would keep it from ever removing one.
+     */
+    List<String> displaced(String applier, Meta resource, ObjectRef target, JsonObject child) {
+        return siblings(kinds.get(current.indexOf(applier))).strangersTo(resource, target).stream()
+                .filter(other -> !other.equals(applier)
+                        && ManagedFields.applied(child, other)
+                                .filter(entry -> !ManagedFields.fields(entry).isEmpty())
+                                .isPresent()
+                        && othersOwnAll(child, other))
+                .toList();
     }
 
     /** What the controller with this manager takes over from other programs. */

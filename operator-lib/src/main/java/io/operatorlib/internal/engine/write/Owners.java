@@ -7,13 +7,12 @@ import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Decides by owner references whether a resource may apply an object that exists.
@@ -23,31 +22,17 @@ import java.util.function.BiPredicate;
  * another controller of this operator, or this controller must have applied it before, and none may claim to control it.
  * An object without an owner is adopted only if this
  * operator has applied it or the controller {@linkplain Adoption asks for it}, and no other resource still applies it.
- *
- * <p><b>Limits.</b> Nothing in an object without an owner tells which resource has applied it. That is remembered for the last
- * {@link #REMEMBERED} such objects, until the process ends.
+ * One that stays without an owner belongs to the resource that its {@link ChildRecord} names, for as long as that exists. Others
+ * may share it if they want the same content.
  */
 final class Owners {
-    /** An entry takes about 200 bytes. */
-    private static final int REMEMBERED = 50_000;
-
     private final KindRef primary;
     private final FieldManagers managers;
     private final String applier;
-    private final BiPredicate<ResourceKey, String> exists;
-    private final Map<ObjectRef, Applicant> ownerless = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+    private final Predicate<ResourceKey> exists;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ObjectRef, Applicant> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
-
-    private record Applicant(ResourceKey key, String uid) {}
-
-    /** @param exists tells whether the resource with a key and a UID exists */
-    Owners(KindRef primary, FieldManagers managers, String applier, BiPredicate<ResourceKey, String> exists) {
+    /** @param exists tells whether the resource with a key exists */
+    Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists) {
         this.primary = primary;
         this.managers = managers;
         this.applier = applier;
@@ -82,13 +67,29 @@ final class Owners {
         }
     }
 
-    /** Records which resource applies an object. */
-    synchronized void applies(DesiredObject desired, Meta resource) {
-        if (references(desired.json()).isEmpty()) {
-            ownerless.put(desired.target(), new Applicant(resource.key(), resource.uid()));
-        } else {
-            ownerless.remove(desired.target());
+    /** Adds its {@link ChildRecord} to a desired object, unless it is the resource itself or has other owners. */
+    void record(DesiredObject desired, JsonObject live, Meta resource) {
+        List<JsonObject> wanted = references(desired.json());
+        boolean owned = wanted.size() == 1 && include(desired.json(), resource.uid());
+        if (owned
+                || (wanted.isEmpty()
+                        && references(live).isEmpty()
+                        && !Json.uid(live).equals(resource.uid()))) {
+            otherResource(live, resource)
+                    .orElseGet(() -> new ChildRecord(managers.identity(applier), resource.key(), owned))
+                    .writeTo(desired.json());
         }
+    }
+
+    /** The record of another resource that still has an object without an owner. */
+    private Optional<ChildRecord> otherResource(JsonObject live, Meta resource) {
+        return !references(live).isEmpty()
+                ? Optional.empty()
+                : ChildRecord.of(live).stream()
+                        .filter(record -> record.isOf(primary)
+                                && !record.resource().equals(resource.key())
+                                && exists.test(record.resource()))
+                        .findFirst();
     }
 
     /**
@@ -106,6 +107,9 @@ final class Owners {
                 throw taken(desired.target(), owner, resource);
             }
         }
+        otherResource(live, resource).ifPresent(other -> {
+            throw taken(desired.target(), "and belongs to " + primary.kind() + " " + other.resource());
+        });
         if (include(desired.json(), resource.uid()) && !include(live, resource.uid())) {
             checkAdoption(desired.target(), live, resource);
         }
@@ -140,22 +144,18 @@ final class Owners {
 
     /** An object that this operator has applied has lost its owner reference, for example to {@code --cascade=orphan}. */
     private void checkAdoption(ObjectRef target, JsonObject live, Meta resource) {
-        boolean applied = ManagedFields.entries(live).stream()
-                .anyMatch(entry -> managers.ours(Json.text(entry, "manager"))
-                        && Json.text(entry, "operation").equals("Apply"));
+        boolean applied = ChildRecord.of(live).stream()
+                        .anyMatch(record ->
+                                record.isOf(primary) && record.resource().equals(resource.key()))
+                || ManagedFields.entries(live).stream()
+                        .anyMatch(entry -> managers.ours(Json.text(entry, "manager"))
+                                && Json.text(entry, "operation").equals("Apply"));
         if (!applied && !references(live).isEmpty()) {
             throw taken(target, "and does not belong to this resource");
         }
         if (!applied && !managers.adoption(applier).includes(target.kind())) {
             throw taken(
                     target, "and does not belong to this resource (ControllerOptions.adoptOwnerless would adopt it)");
-        }
-        Applicant last;
-        synchronized (this) {
-            last = ownerless.get(target);
-        }
-        if (last != null && !last.uid().equals(resource.uid()) && exists.test(last.key(), last.uid())) {
-            throw taken(target, "and belongs to " + primary.kind() + " " + last.key());
         }
     }
 

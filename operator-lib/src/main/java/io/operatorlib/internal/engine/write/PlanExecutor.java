@@ -1,6 +1,6 @@
 package io.operatorlib.internal.engine.write;
 
-import com.google.gson.JsonObject;
+import com.google.common.base.Suppliers;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
@@ -8,59 +8,67 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
+import io.operatorlib.internal.engine.attempt.OwnerDeletedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.engine.write.StepLedger.State;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Carries out a plan.
  *
- * <p><b>Flow.</b> Add missing finalizers → the steps in order → if the resource is being deleted, remove the finalizers
- * that the plan no longer names. The first failure ends it, with one exception: if the API server does not serve the kind
- * of an object, or if the object is {@linkplain UnstableObjects held back}, further objects are created and applied before it ends.
- * A failure among {@linkplain Step.Independent independent} steps ends only those.
+ * <p><b>Flow.</b> Add missing finalizers → the steps in order → repair the remembered values → if the resource is being deleted,
+ * remove the finalizers that the plan ends. A failed step ends its sequence, which may be an {@linkplain Step.Independent
+ * independent} part. After a step that is only held back, further objects are still created and applied.
  *
- * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last
- * one. Permission to write is checked before each step. Only finalizers that the controller declares are changed.
- * Writes of an action have the same guarantees: see {@link RunningAction}.
+ * <p><b>Guarantees.</b> What cannot be taken back passes the {@link StepLedger}. A finalizer is stored before the first effect that it
+ * must undo, and is removed after the last one. Permission to write is checked before each step. Writes of an action have the same
+ * guarantees: see {@link RunningAction}.
  */
 public final class PlanExecutor<S, T> {
     private static final String FINALIZERS = "Finalizers";
+    private static final String MEMORY = "Remembered values";
 
-    private final Controller<S, T> controller;
     private final StepRunner<S, T> runner;
-    private final Writer writer;
+    private final Pruner pruner;
+    private final Finalizers finalizers;
     private final ActionListener listener;
     private final Scheduler scheduler;
 
+    /** The actions that have succeeded in a plan that has not ended well, with the values that were to record them. */
+    private final Map<ResourceKey, Map<PlannedAction, List<Step>>> unrecorded = new ConcurrentHashMap<>();
+
+    /** @param explicit see {@link io.operatorlib.ControllerOptions#explicitRemoval} */
     public PlanExecutor(
             Controller<S, T> controller,
             StepRunner<S, T> runner,
             Writer writer,
             ActionListener listener,
-            Scheduler scheduler) {
-        this.controller = controller;
+            Scheduler scheduler,
+            boolean explicit) {
         this.runner = runner;
-        this.writer = writer;
+        this.pruner = new Pruner(controller, runner, runner.caches(), writer, explicit);
+        this.finalizers = new Finalizers(controller, writer, explicit);
         this.listener = listener;
         this.scheduler = scheduler;
     }
@@ -97,7 +105,7 @@ public final class PlanExecutor<S, T> {
     public record PlannedAction(ExternalAction action, int number, boolean deleting) {
         private static List<PlannedAction> in(Plan<?> plan, boolean deleting) {
             var counts = new HashMap<ExternalAction, Integer>();
-            return active(plan.steps())
+            return StepTargets.active(plan.steps())
                     .filter(Step.Perform.class::isInstance)
                     .map(step -> DeprecatedTypes.actionOf((Step.Perform) step))
                     .map(action -> new PlannedAction(action, counts.merge(action, 1, Integer::sum), deleting))
@@ -105,21 +113,28 @@ public final class PlanExecutor<S, T> {
         }
     }
 
-    /** Carries out a plan; the result says how far it came. */
-    public ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
+    /**
+     * Carries out a plan; the result says how far it came.
+     *
+     * @param ordinary the steps that the reconciler would plan if the resource were not being deleted. These lapse with the resource,
+     *     whereas all others are its cleanup
+     */
+    public ReconcileResult execute(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Supplier<List<Step>> ordinary)
             throws InterruptedException {
-        return new Execution(attempt, from, plan).result();
+        return new Execution(attempt, from, plan, ordinary).result();
     }
 
-    /** The steps that can have an effect, in order. */
-    private static Stream<Step> active(List<Step> steps) {
-        return steps.stream()
-                .filter(step -> !isPassive(step))
-                .flatMap(step -> step instanceof Step.Independent group ? active(group.steps()) : Stream.of(step));
+    /** Tells whether the plan removes the last finalizer, after which the resource no longer exists. */
+    public boolean releases(Snapshot<S, T> from, Plan<T> plan) {
+        List<String> ending = finalizers.ending(from.meta(), plan);
+        return !ending.isEmpty() && ending.containsAll(from.meta().finalizers());
     }
 
-    private static boolean isPassive(Step step) {
-        return step instanceof Step.Keep || step instanceof Step.Waiting;
+    /** Forgets a resource that no longer exists. */
+    public void forget(ResourceKey key) {
+        unrecorded.remove(key);
+        pruner.forget(key);
     }
 
     /** The first step that was skipped. If that was for its kind, the exception names all kinds that are not served. */
@@ -141,6 +156,7 @@ public final class PlanExecutor<S, T> {
     /** Tells whether a step can be carried out although objects before it are missing: it takes nothing away. */
     private static boolean adds(Step step) {
         return step instanceof Step.Create
+                || (step instanceof Step.Remember remember && Remembered.isAboutChild(remember.key()))
                 || step instanceof Step.Apply
                 || step instanceof Step.Generate
                 || (step instanceof Step.ApplyWorkload workload && !workload.replaceable());
@@ -151,64 +167,119 @@ public final class PlanExecutor<S, T> {
         private final ReconcileAttempt attempt;
         private final Snapshot<S, T> from;
         private final Plan<T> plan;
+        private final Supplier<Set<String>> ordinary;
         private final List<PlannedAction> actions;
+        private final Set<KindRef> pruned;
+        private final Map<PlannedAction, List<Step>> succeeded;
         private final Map<ExternalAction, Integer> begun = new HashMap<>();
         private final List<String> effects = new ArrayList<>();
         private final List<Failure> failures = new ArrayList<>();
 
-        Execution(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) {
+        Execution(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Supplier<List<Step>> ordinary) {
             this.attempt = attempt;
             this.from = from;
             this.plan = plan;
+            this.ordinary = Suppliers.memoize(() -> nameOrdinarySteps(ordinary.get()));
             this.actions = PlannedAction.in(plan, from.meta().deleting());
+            this.pruned = pruner.prunedBy(StepTargets.flatten(plan.steps()));
+            this.succeeded = new HashMap<>(unrecorded.getOrDefault(from.key(), Map.of()));
         }
 
         ReconcileResult result() throws InterruptedException {
-            var planned = active(plan.steps()).map(runner.targets()::describe).toList();
-            return new ReconcileResult(end(), Optional.of(from.meta()), planned, effects);
+            var planned = StepTargets.active(plan.steps())
+                    .map(runner.targets()::describe)
+                    .toList();
+            End end = end();
+            succeeded.keySet().retainAll(actions);
+            succeeded.values().removeIf(values -> values.stream().noneMatch(this::isNewValue));
+            unrecorded.compute(from.key(), (key, before) -> succeeded.isEmpty() ? null : succeeded);
+            return new ReconcileResult(end, Optional.of(from.meta()), planned, effects);
         }
 
         private End end() throws InterruptedException {
+            var ledger = new StepLedger(from.gaps());
+            pruner.announce(plan.steps(), from.meta());
             try {
-                if (addFinalizers(attempt, from, plan)) {
-                    effects.add(FINALIZERS);
+                if (tries(MEMORY, this::checkNamespace)
+                        && tries(FINALIZERS, () -> finalizers.add(attempt, from.meta(), plan))) {
+                    runInOrder(plan.steps(), ledger, List.of(), false);
+                    tries(MEMORY, () -> runner.memory().repair(attempt, from));
                 }
-                runInOrder(plan.steps(), false);
-                if (failures.isEmpty() && removeFinalizers(attempt, from, plan)) {
-                    effects.add(FINALIZERS);
+                if (failures.isEmpty()) {
+                    tries(FINALIZERS, () -> finalizers.remove(attempt, from.meta(), plan, ledger));
                 }
             } catch (StaleObservationException | LeadershipLostException e) {
                 return new End.Stale(String.valueOf(e.getMessage()));
-            } catch (RuntimeException e) {
-                failed(FINALIZERS, e);
             }
-            if (failures.isEmpty()) {
-                return new End.Done(plan.requeueAfter(), attempt.repeatAfter());
-            }
-            return new End.Failed(Failure.first(failures));
+            return failures.isEmpty()
+                    ? new End.Done(plan.requeueAfter(), attempt.repeatAfter())
+                    : new End.Failed(Failure.first(failures));
         }
 
-        /** @param afterSkipped whether a step before these was skipped */
-        private void runInOrder(List<Step> steps, boolean afterSkipped) throws InterruptedException {
+        private boolean checkNamespace() {
+            runner.memory().checkNamespace(from, () -> pruner.hasStrays(from.key()));
+            return false;
+        }
+
+        /** Does a part of the library's own work, which tells whether it has changed something. Tells whether it succeeded. */
+        private boolean tries(String name, BooleanSupplier work) {
+            try {
+                if (work.getAsBoolean()) {
+                    effects.add(name);
+                }
+                return true;
+            } catch (StaleObservationException | LeadershipLostException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                failed(name, e);
+                return false;
+            }
+        }
+
+        /**
+         * Runs one sequence.
+         *
+         * @param outerValues the new values that the enclosing sequences remember
+         * @param afterSkipped whether a step before these was held back
+         */
+        private void runInOrder(List<Step> steps, StepLedger ledger, List<Step> outerValues, boolean afterSkipped)
+                throws InterruptedException {
+            List<Step> ownValues = steps.stream().filter(this::isNewValue).toList();
+            List<Step> values =
+                    Stream.concat(outerValues.stream(), ownValues.stream()).toList();
             Optional<Skipped> skipped = Optional.empty();
             for (Step step : steps) {
                 boolean onlyAdding = afterSkipped || skipped.isPresent();
-                if (step instanceof Step.Independent group) {
-                    runInOrder(group.steps(), onlyAdding);
-                } else if (!isPassive(step)) {
-                    if (onlyAdding && !adds(step)) {
-                        break;
+                if (step instanceof Step.Independent part) {
+                    runInOrder(part.steps(), ledger.beginPart(), values, onlyAdding);
+                    continue;
+                }
+                if (step instanceof Step.Waiting part) {
+                    addWaiting(part, ledger);
+                    continue;
+                }
+                String name = runner.targets().describe(step);
+                if (onlyAdding && !adds(step) && !(step instanceof Step.Keep)) {
+                    ledger.add(name, State.SKIPPED);
+                    break;
+                }
+                try {
+                    if (step instanceof Step.Perform && ownValues.stream().anyMatch(this::isNewValue)) {
+                        ledger.checkRememberedAction();
                     }
-                    String name = runner.targets().describe(step);
-                    try {
-                        run(step, name);
-                    } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
-                        throw e;
-                    } catch (Exception e) {
-                        if (!Skipped.isReason(e)) {
-                            failed(name, e);
-                            return;
-                        }
+                    run(step, name, ledger, values);
+                } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
+                    throw e;
+                } catch (Exception e) {
+                    if (!Skipped.isReason(e)) {
+                        ledger.add(name, State.FAILED);
+                        failed(name, e);
+                        return;
+                    }
+                    ledger.add(name, State.WAITING);
+                    if (step instanceof Step.Prune) {
+                        failed(name, e); // a child that stays for now keeps no later step from running
+                    } else {
                         skipped = Optional.of(Skipped.and(skipped, name, e));
                     }
                 }
@@ -216,32 +287,99 @@ public final class PlanExecutor<S, T> {
             skipped.ifPresent(first -> failed(first.step(), first.why()));
         }
 
-        private void run(Step step, String name) throws Exception {
-            attempt.begin(name);
-            attempt.checkMayWrite();
-            if (step instanceof Step.Perform action ? perform(action) : runner.run(attempt, step, plan.steps(), from)) {
-                effects.add(name);
+        /** The library's own values state what it has observed of a child, so they depend on no step. */
+        private boolean isNewValue(Step step) {
+            return step instanceof Step.Remember remember
+                    && !Remembered.isAboutChild(remember.key())
+                    && !runner.remembered(attempt, remember.key(), from).equals(Optional.ofNullable(remember.value()));
+        }
+
+        private void addWaiting(Step.Waiting part, StepLedger ledger) {
+            boolean remembers = StepTargets.flatten(part.steps()).anyMatch(Step.Remember.class::isInstance);
+            StepTargets.flatten(part.steps()).forEach(step -> {
+                String name = runner.targets().describe(step);
+                ledger.addWaiting(
+                        name,
+                        step instanceof Step.Perform && !remembers,
+                        () -> from.meta().deleting() ? !isCleanup(name) : runner.isNeedless(attempt, step, from));
+            });
+        }
+
+        /** A step that waits for the deletion itself is cleanup: without it, it would be in one more waiting part. */
+        private Set<String> nameOrdinarySteps(List<Step> withoutDeletion) {
+            Map<String, Integer> now = runner.targets().countWaits(plan.steps());
+            Map<String, Integer> otherwise = runner.targets().countWaits(withoutDeletion);
+            otherwise.entrySet().removeIf(step -> step.getValue() > now.getOrDefault(step.getKey(), 0));
+            return otherwise.keySet();
+        }
+
+        private boolean isCleanup(String step) {
+            return finalizers.held(from.meta()).findAny().isPresent()
+                    && !ordinary.get().contains(step);
+        }
+
+        private void run(Step step, String name, StepLedger ledger, List<Step> values) throws Exception {
+            if (FinalizerRelease.of(step).isPresent()) {
+                return;
+            }
+            if (!(step instanceof Step.Keep)) {
+                attempt.begin(name);
+                attempt.checkMayWrite();
+                try {
+                    if (change(step, name, ledger, values)) {
+                        effects.add(name);
+                    }
+                } catch (OwnerDeletedException lapsed) {
+                    return; // Kubernetes deletes the children anyway, so nothing depends on this one
+                }
+            }
+            if (step instanceof Step.Perform) {
+                ledger.addDoneAction(name);
+            } else if (from.meta().deleting() && runner.hasUnfinishedJob(attempt, step, from) && isCleanup(name)) {
+                ledger.add(name, State.RUNNING);
+            } else {
+                ledger.add(name, State.DONE);
             }
         }
 
-        /** Runs an action, unless it has succeeded already and only its effect does not show yet. */
-        private boolean perform(Step.Perform step) throws Exception {
+        /** Carries out a step, and tells whether it changed something. */
+        private boolean change(Step step, String name, StepLedger ledger, List<Step> values) throws Exception {
+            if (step instanceof Step.Perform action) {
+                return perform(action, values);
+            }
+            if (step instanceof Step.Prune prune) {
+                return pruner.prune(attempt, prune, plan.steps(), from, ledger);
+            }
+            if (isNewValue(step)) {
+                ledger.checkRemember();
+            }
+            StepTargets.applied(step).ifPresent(child -> pruner.track(attempt, child, pruned, from));
+            return runner.run(attempt, step, from.meta().deleting() ? from.withCleanup(() -> isCleanup(name)) : from);
+        }
+
+        /**
+         * Runs an action, unless it has succeeded already and only its effect does not show yet. New values make it another request
+         * than the equal action before.
+         */
+        private boolean perform(Step.Perform step, List<Step> values) throws Exception {
             ExternalAction external = DeprecatedTypes.actionOf(step);
             var action = new PlannedAction(
                     external,
                     begun.merge(external, 1, Integer::sum),
                     from.meta().deleting());
-            Duration wait = listener.untilRepeat(from.key(), action);
+            boolean repeats = succeeded.getOrDefault(action, List.of()).containsAll(values);
+            Duration wait = repeats ? listener.untilRepeat(from.key(), action) : Duration.ZERO;
             if (!wait.isZero()) {
                 attempt.repeatAfter(wait);
                 return false;
             }
             listener.actionBegins(from.key());
             try {
-                runner.run(attempt, step, plan.steps(), from);
+                runner.run(attempt, step, from);
             } finally {
                 listener.actionEnds(from.key());
             }
+            succeeded.put(action, values);
             listener.actionDone(from.key(), action, actions);
             return true;
         }
@@ -249,66 +387,6 @@ public final class PlanExecutor<S, T> {
         private void failed(String step, Exception why) {
             scheduler.caught(step + " for " + attempt.key(), why);
             failures.add(Failure.of(step, why));
-        }
-    }
-
-    private boolean addFinalizers(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) {
-        for (String name : plan.finalizers()) {
-            if (!controller.finalizers().contains(name)) {
-                throw new IllegalArgumentException("the controller of " + controller.kind()
-                        + " does not declare the finalizer " + name + ": add .finalizer(...)");
-            }
-        }
-        if (from.meta().deleting() || from.meta().finalizers().containsAll(plan.finalizers())) {
-            return false;
-        }
-        var all = new LinkedHashSet<>(from.meta().finalizers());
-        all.addAll(plan.finalizers());
-        writeFinalizers(attempt, from, all);
-        return true;
-    }
-
-    private boolean removeFinalizers(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) {
-        Set<String> kept = keptFinalizers(from, plan);
-        if (!from.meta().deleting() || kept.size() == from.meta().finalizers().size()) {
-            return false;
-        }
-        writeFinalizers(attempt, from, kept);
-        return true;
-    }
-
-    /** Tells whether the plan removes the last finalizer, after which the resource no longer exists. */
-    public boolean releases(Snapshot<S, T> from, Plan<T> plan) {
-        return from.meta().deleting()
-                && !from.meta().finalizers().isEmpty()
-                && keptFinalizers(from, plan).isEmpty();
-    }
-
-    private Set<String> keptFinalizers(Snapshot<S, T> from, Plan<T> plan) {
-        var kept = new LinkedHashSet<>(from.meta().finalizers());
-        kept.removeIf(name ->
-                controller.finalizers().contains(name) && !plan.finalizers().contains(name));
-        return kept;
-    }
-
-    private void writeFinalizers(ReconcileAttempt attempt, Snapshot<S, T> from, Set<String> finalizers) {
-        // a merge patch replaces the whole list, so it must be the list that was read
-        var meta = new JsonObject();
-        meta.addProperty("uid", from.meta().uid());
-        meta.addProperty("resourceVersion", from.meta().resourceVersion());
-        meta.add("finalizers", Json.array(finalizers));
-        var patch = new JsonObject();
-        patch.add("metadata", meta);
-        var target = new ObjectRef(KindRef.of(controller.kind()), from.key());
-        try {
-            writer.mergePatch(attempt, target, patch);
-        } catch (ApiException e) {
-            if (e.conflict() || e.notFound()) {
-                // the cache is stale: until it has caught up, the same plan would be made and carried out again at once
-                writer.unknown(attempt, target);
-                throw new StaleObservationException(e.status());
-            }
-            throw e;
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.operatorlib.internal.engine.write;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
@@ -9,34 +12,59 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.write.Siblings.Verdict;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import java.util.Collections;
+import io.operatorlib.internal.kube.Remembered;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the children that a plan no longer contains.
  *
+ * <p><b>Flow.</b> Find the children: by their owner reference, after a restore by their {@link ChildRecord}, and where no watch shows
+ * them by a remembered value → decide whose each one is → ask the {@link StepLedger} → delete.
+ *
  * <p><b>Guarantees.</b> Only an object that this controller has applied, and that has no owner but the resource, is deleted, and
- * only in the version that showed both. Nothing is pruned while the resource is being deleted: its children may be meant to
- * stay as orphans.
+ * only in the version that showed both. A child in doubt stays, and fails the step. Nothing is pruned while the resource is being
+ * deleted: its children may be meant to stay as orphans.
  */
 final class Pruner {
     /** Kinds of the core group whose deletion destroys data. */
     private static final Set<String> ONLY_IF_NAMED = Set.of("PersistentVolumeClaim", "PersistentVolume", "Namespace");
 
+    /** Nothing signals another controller's plan. It usually comes within milliseconds. */
+    private static final Duration SIBLING_WAIT = Duration.ofSeconds(3);
+
+    private static final String UNWATCHED = "child";
+    private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);
+
     private final Controller<?, ?> controller;
+    private final KindRef primary;
     private final StepRunner<?, ?> runner;
-    private final StepTargets targets;
     private final Caches caches;
     private final Writer writer;
+    private final Siblings siblings;
+    private final boolean explicit;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** An object, in any version of its kind. */
     private record Child(String group, String kind, ResourceKey key) {
@@ -45,74 +73,248 @@ final class Pruner {
         }
     }
 
-    Pruner(Controller<?, ?> controller, StepRunner<?, ?> runner, StepTargets targets, Caches caches, Writer writer) {
+    /** @param explicit whether custom resources are pruned only if the step names their kind */
+    Pruner(Controller<?, ?> controller, StepRunner<?, ?> runner, Caches caches, Writer writer, boolean explicit) {
         this.controller = controller;
+        this.primary = KindRef.of(controller.kind());
         this.runner = runner;
-        this.targets = targets;
         this.caches = caches;
         this.writer = writer;
+        this.siblings = writer.managers().siblings(primary);
+        this.explicit = explicit;
+    }
+
+    /** Tells the other controllers of the kind which objects a plan names. */
+    void announce(List<Step> plan, Meta resource) {
+        if (!siblings.isAlone()) {
+            siblings.planned(
+                    writer.applier(),
+                    resource,
+                    runner.targets().namedBy(plan, resource).collect(Collectors.toSet()),
+                    prunedBy(StepTargets.active(plan)),
+                    child -> caches.holding(child.kind()).stream()
+                            .anyMatch(cache -> cache.get(child.key()).isPresent()));
+        }
+    }
+
+    void forget(ResourceKey resource) {
+        siblings.forget(writer.applier(), resource);
+    }
+
+    /** The kinds that some of these steps prune. */
+    Set<KindRef> prunedBy(Stream<Step> steps) {
+        return steps.flatMap(step -> step instanceof Step.Prune prune ? selectors(prune) : Stream.empty())
+                .map(WatchSelector::kind)
+                .collect(Collectors.toSet());
+    }
+
+    /** Remembers a child that is about to be applied if no watch would show it, so that it can be pruned later. */
+    void track(ReconcileAttempt attempt, KubernetesObject object, Set<KindRef> pruned, Snapshot<?, ?> from) {
+        Optional<KindRef> kind = runner.targets().kind(object).filter(pruned::contains);
+        if (kind.isEmpty() || from.meta().deleting()) {
+            return;
+        }
+        ResourceKey key = StepTargets.key(object, kind.get(), from.meta());
+        Supplier<JsonObject> json =
+                Suppliers.memoize(() -> runner.desired(object, from).json());
+        boolean watched = owned().anyMatch(selector -> selector.kind().equals(kind.get())
+                && caches.of(selector).covers(key)
+                && ((selector.labels().isEmpty() && selector.fields().isEmpty()) || selector.matches(json.get())));
+        if (!watched && Owners.include(json.get(), from.meta().uid())) {
+            String entry = entry(kind.get(), key, from);
+            runner.memory().remember(attempt, keyOf(entry, key), entry, from);
+        }
+    }
+
+    /** The stored form of such a child: {@code Kind.group/namespace/name}, without the resource's own namespace. */
+    private static String entry(KindRef kind, ResourceKey key, Snapshot<?, ?> from) {
+        String namespace = key.namespace().equals(from.key().namespace()) ? "" : key.namespace();
+        return kind.kind() + "." + kind.group() + "/" + namespace + "/" + key.name();
+    }
+
+    private static String keyOf(String entry, ResourceKey child) {
+        return Remembered.hashed(UNWATCHED + "." + child.name().replaceAll("[^-\\w.]", "-"), entry);
+    }
+
+    private List<ResourceKey> tracked(ReconcileAttempt attempt, KindRef kind, Snapshot<?, ?> from) {
+        var keys = new ArrayList<ResourceKey>();
+        runner.memory().read(attempt, from).values().forEach((name, entry) -> {
+            String[] parts = entry.split("/", -1);
+            if (parts.length == 3) {
+                var key = new ResourceKey(parts[1].isEmpty() ? from.key().namespace() : parts[1], parts[2]);
+                if (name.equals(keyOf(entry(kind, key, from), key))) {
+                    keys.add(key);
+                }
+            }
+        });
+        return keys;
+    }
+
+    /** Tells whether a child of the resource has lost its owner reference, as in a restore. */
+    boolean hasStrays(ResourceKey resource) {
+        return owned().anyMatch(selector ->
+                !caches.of(selector).straysOf(primary, resource).isEmpty());
     }
 
     /** Prunes, and tells whether anything was deleted. */
-    boolean prune(ReconcileAttempt attempt, Step.Prune step, List<Step> plan, Meta resource) {
+    boolean prune(ReconcileAttempt attempt, Step.Prune step, List<Step> plan, Snapshot<?, ?> from, StepLedger ledger) {
+        Meta resource = from.meta();
         if (resource.deleting()) {
             return false;
         }
-        var planned = new HashSet<Child>();
-        targets.namedBy(plan, resource).forEach(object -> {
-            planned.add(new Child(object.kind(), object.key()));
-            planned.add(
-                    new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
+        var passed = new HashSet<Child>();
+        runner.targets().namedBy(plan, resource).forEach(object -> {
+            passed.add(new Child(object.kind(), object.key()));
+            passed.add(new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
         });
-        boolean deleted = false;
-        for (WatchSelector selector : selectors(step)) {
-            for (StoredObject child : caches.of(selector).ownedBy(resource.key(), resource.uid())) {
-                if (!child.deleting() && !planned.contains(new Child(selector.kind(), child.key()))) {
-                    deleted |= prune(attempt, selector, child, resource);
+        var sweep = new Sweep(attempt, from, ledger);
+        for (WatchSelector selector : checkedSelectors(step)) {
+            KindRef kind = selector.kind();
+            for (ResourceKey key : tracked(attempt, kind, from)) {
+                if (passed.add(new Child(kind, key))
+                        && sweep.remove(
+                                new ObjectRef(kind, key), writer.client().findIfServed(kind, key))) {
+                    runner.memory().remember(attempt, keyOf(entry(kind, key, from), key), null, from);
+                }
+            }
+            Caches.KindCache cache = caches.of(selector);
+            for (StoredObject child : Iterables.concat(
+                    cache.ownedBy(resource.key(), resource.uid()), cache.straysOf(primary, resource.key()))) {
+                var target = new ObjectRef(kind, child.key());
+                if (!child.deleting() && !attempt.hasWritten(target) && passed.add(new Child(kind, child.key()))) {
+                    sweep.remove(
+                            target,
+                            selector.seenAs() == JsonObject.class
+                                    ? cache.withContent(child).map(StoredObject::json)
+                                    : writer.find(target, child.uid()));
                 }
             }
         }
-        return deleted;
+        return sweep.end();
     }
 
-    private List<WatchSelector> selectors(Step.Prune step) {
-        Stream<WatchSelector> owned = controller.owned().stream().map(WatchSelector::of);
+    private Stream<WatchSelector> owned() {
+        return controller.owned().stream().map(WatchSelector::of);
+    }
+
+    private Stream<WatchSelector> selectors(Step.Prune step) {
         ObjectKind<?> only = step.kind();
-        if (only == null) {
-            return owned.filter(each -> !each.kind().group().isEmpty()
-                            || !ONLY_IF_NAMED.contains(each.kind().kind()))
-                    .toList();
-        }
-        var named = owned.filter(each -> each.kind().equals(KindRef.of(only))).toList();
-        if (named.isEmpty()) {
+        return owned().filter(each ->
+                only == null ? !mayHoldData(each.kind()) : each.kind().equals(KindRef.of(only)));
+    }
+
+    private boolean mayHoldData(KindRef kind) {
+        return kind.group().isEmpty() ? ONLY_IF_NAMED.contains(kind.kind()) : explicit && isCustom(kind);
+    }
+
+    private static boolean isCustom(KindRef kind) {
+        return BuiltInKinds.known(kind).isEmpty();
+    }
+
+    private List<WatchSelector> checkedSelectors(Step.Prune step) {
+        List<WatchSelector> selectors = selectors(step).toList();
+        ObjectKind<?> only = step.kind();
+        if (only != null && selectors.isEmpty()) {
             throw new IllegalArgumentException(
                     "the controller of " + controller.kind() + " does not own " + only.kind() + ": add .owns(...)");
         }
-        return named;
+        if (only == null && selectors.stream().anyMatch(each -> isCustom(each.kind())) && !warned.getAndSet(true)) {
+            LOG.warn(
+                    "prune() also deletes custom resources, which may hold data: use prune(kind) with"
+                            + " ControllerOptions.explicitRemoval kind={}",
+                    controller.kind());
+        }
+        return selectors;
     }
 
-    private boolean prune(ReconcileAttempt attempt, WatchSelector selector, StoredObject child, Meta resource) {
-        var target = new ObjectRef(selector.kind(), child.key());
-        if (attempt.hasWritten(target)) {
-            return false;
-        }
-        Optional<JsonObject> live = selector.seenAs() == JsonObject.class
-                ? caches.of(selector).withContent(child).map(StoredObject::json)
-                : writer.find(target, child.uid());
-        if (live.isEmpty() || !isOurs(live.get(), resource)) {
-            return false;
-        }
-        runner.deleteUnchanged(attempt, target, live.get(), DeletionPropagation.BACKGROUND);
-        return true;
-    }
+    /** One pass over the children that a plan does not name. */
+    private final class Sweep {
+        private final ReconcileAttempt attempt;
+        private final Snapshot<?, ?> from;
+        private final StepLedger ledger;
+        private final List<String> doubts = new ArrayList<>();
+        private boolean deleted;
 
-    private boolean isOurs(JsonObject child, Meta resource) {
-        if (Owners.references(child).size() != 1 || !Owners.include(child, resource.uid())) {
-            return false;
+        Sweep(ReconcileAttempt attempt, Snapshot<?, ?> from, StepLedger ledger) {
+            this.attempt = attempt;
+            this.from = from;
+            this.ledger = ledger;
         }
-        // a former field manager does not tell which of several controllers of a kind has taken its place
-        boolean alone = Collections.frequency(writer.managers().kinds(), KindRef.of(controller.kind())) == 1;
-        return ManagedFields.applied(child, writer.applier()).isPresent()
-                || (alone && !writer.managers().former(child).isEmpty());
+
+        /** Deletes a child if it is this controller's, and tells whether it is gone. */
+        boolean remove(ObjectRef target, Optional<JsonObject> live) {
+            if (live.isEmpty()) {
+                return true;
+            }
+            if (!isOurs(target, live.get())) {
+                return false;
+            }
+            ledger.checkPrune(target.toString());
+            runner.deleteUnchanged(attempt, target, live.get(), DeletionPropagation.BACKGROUND);
+            deleted = true;
+            return true;
+        }
+
+        private boolean isOurs(ObjectRef target, JsonObject child) {
+            List<ChildRecord> records = ChildRecord.of(child).stream()
+                    .filter(record -> record.isOf(primary) && record.resource().equals(from.key()))
+                    .toList();
+            List<JsonObject> owners = Owners.references(child);
+            boolean stray = owners.isEmpty() && records.stream().anyMatch(ChildRecord::owned);
+            if (!stray
+                    && (owners.size() != 1 || !Owners.include(child, from.meta().uid()))) {
+                return false;
+            }
+            Verdict verdict = judge(target, child, records);
+            if (verdict == Verdict.LATER) {
+                attempt.repeatAfter(SIBLING_WAIT);
+            } else if (verdict == Verdict.IN_DOUBT) {
+                doubts.add(target + " stays, because another controller may have applied it: delete it, or name it in a"
+                        + " plan, for example with keep");
+            } else if (verdict == Verdict.PRUNE && stray && !wasRestored(child)) {
+                doubts.add(
+                        target + " stays, because it has lost its owner reference: delete it, or remove its annotation "
+                                + records.get(0).annotation() + " to keep it");
+                return false;
+            }
+            return verdict == Verdict.PRUNE;
+        }
+
+        private Verdict judge(ObjectRef target, JsonObject child, List<ChildRecord> records) {
+            FieldManagers managers = writer.managers();
+            String own = managers.identity(writer.applier());
+            Set<String> authors = records.stream().map(ChildRecord::controller).collect(Collectors.toSet());
+            if (authors.isEmpty() && !managers.hasApplied(primary, child)) {
+                return Verdict.KEEP;
+            }
+            boolean several = authors.remove(ChildRecord.identify(primary, ChildRecord.UNNAMED));
+            boolean anonymous = authors.remove(ChildRecord.identify(primary, "")) || several || records.isEmpty();
+            if (!authors.stream().allMatch(managers::isIdentity) || (several && siblings.isAlone())) {
+                return Verdict.IN_DOUBT; // its controller was renamed or removed
+            }
+            if (!anonymous && authors.size() == 1) {
+                return authors.contains(own) ? Verdict.PRUNE : Verdict.KEEP;
+            }
+            return siblings.isAlone() ? Verdict.PRUNE : siblings.judge(writer.applier(), from.meta(), target);
+        }
+
+        /** A user or the garbage collector removes an owner reference from the managed fields too. A restore does not. */
+        private boolean wasRestored(JsonObject child) {
+            return ManagedFields.entries(child).stream()
+                    .filter(entry -> writer.managers().ours(Json.text(entry, "manager")))
+                    .anyMatch(entry -> Json.at(entry, "fieldsV1", "f:metadata", "f:ownerReferences") != null);
+        }
+
+        boolean end() {
+            if (from.key().namespace().isEmpty() && !from.gaps().namespaces().isEmpty()) {
+                ledger.checkPrune("any child that cannot be seen");
+            }
+            if (!doubts.isEmpty()) {
+                throw new StepRefusedException(
+                        StepRefusedException.IN_DOUBT,
+                        doubts.get(0) + (doubts.size() > 1 ? "; " + (doubts.size() - 1) + " more in doubt" : ""));
+            }
+            return deleted;
+        }
     }
 }

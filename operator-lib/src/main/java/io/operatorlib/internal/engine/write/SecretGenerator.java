@@ -52,7 +52,7 @@ final class SecretGenerator<S, T> {
         }
         DesiredObject desired = runner.desired(secret.template(), from);
         ObjectRef target = desired.target();
-        String memory = memoryOf(target);
+        String memory = memoryOf(target, from);
         var known = new TreeSet<String>();
         runner.remembered(attempt, memory, from).ifPresent(keys -> known.addAll(List.of(keys.split(",", -1))));
         // a cache is good enough only to confirm that there is nothing to do
@@ -89,12 +89,12 @@ final class SecretGenerator<S, T> {
     /** A Secret that a plan deletes is not lost. This comes first, because after the deletion no plan names it any more. */
     void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<S, T> from) {
         if (target.kind().group().isEmpty() && target.kind().kind().equals("Secret")) {
-            runner.remember(attempt, memoryOf(target), null, from);
+            runner.remember(attempt, memoryOf(target, from), null, from);
         }
     }
 
-    private static String memoryOf(ObjectRef secret) {
-        return Remembered.keyOf("secret", secret.key());
+    private String memoryOf(ObjectRef secret, Snapshot<S, T> from) {
+        return runner.keyOf("secret", secret.key(), from);
     }
 
     private void add(ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject values) {

@@ -11,6 +11,7 @@ import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.kube.Texts;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,12 +168,37 @@ final class StatusDocument {
 
     /** The next status. */
     JsonObject json() {
+        reported.remove(RememberedValues.CONDITION); // a reconciler may pass the stored conditions on
         JsonArray conditions = StatusOwners.conditions(
-                Json.objects(stored, CONDITIONS), List.copyOf(reported.values()), type -> complete && own.test(type));
+                Json.objects(stored, CONDITIONS),
+                List.copyOf(reported.values()),
+                type -> complete && own.test(type) && !type.equals(RememberedValues.CONDITION));
+        conditions
+                .asList()
+                .sort(Comparator.comparing(
+                        item -> RememberedValues.isCopy(item.getAsJsonObject()))); // people read the others
         if (!conditions.isEmpty()) {
             fields.add(CONDITIONS, conditions);
         }
         return fields;
+    }
+
+    /** The status of a resource with this copy of its {@link RememberedValues}, or without one if that is empty. */
+    static JsonObject withCopy(JsonObject resource, String copy) {
+        var condition = new JsonObject();
+        condition.addProperty("type", RememberedValues.CONDITION);
+        condition.addProperty("status", Condition.Status.TRUE.text());
+        condition.addProperty(TRANSITION, Json.text(resource, "metadata", "creationTimestamp"));
+        condition.addProperty("reason", "CopyOfAnnotations");
+        condition.addProperty("message", copy);
+        JsonObject status = Json.object(resource, "status");
+        return Json.with(
+                status,
+                CONDITIONS,
+                StatusOwners.conditions(
+                        Json.objects(status, CONDITIONS),
+                        copy.isEmpty() ? List.of() : List.of(condition),
+                        RememberedValues.CONDITION::equals));
     }
 
     private static JsonObject withoutConditions(JsonObject status) {

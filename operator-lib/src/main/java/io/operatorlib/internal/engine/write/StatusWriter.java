@@ -237,7 +237,7 @@ public final class StatusWriter<S, T> {
         JsonObject object = attempt.result(target).orElse(observed);
         for (int tried = 1; ; tried++) {
             JsonObject before = Json.object(object, "status");
-            var owners = StatusOwners.of(object, writer.statusManager(), custom);
+            var owners = StatusOwners.of(object, this::isOwn, custom);
             var document = new StatusDocument(
                     before,
                     owners,
@@ -291,6 +291,12 @@ public final class StatusWriter<S, T> {
         return StatusDocument.changedFields(before, reported).stream()
                 .anyMatch(name ->
                         !name.equals("conditions") && !name.equals("observedGeneration") && theirs.contains(name));
+    }
+
+    /** What no present controller has written is any controller's to remove: the one that reports it writes it again. */
+    private boolean isOwn(String manager) {
+        return manager.equals(writer.statusManager())
+                || (writer.managers().ours(manager) && !writer.managers().writesStatus(manager));
     }
 
     /** Adds what the library knows to what the plan has reported. */

@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.write;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
@@ -13,6 +13,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
+import io.operatorlib.internal.engine.attempt.OwnerDeletedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -21,24 +22,27 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.pods.WorkloadProgress;
 import io.operatorlib.spi.Scheduler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out one step of a plan, unless it would change nothing.
  *
  * <p><b>Guarantees.</b> An object with an owner reference to the resource is created or adopted only while the resource exists and
- * is not being deleted; otherwise the step is skipped. An existing object that does not belong to the resource is not
+ * is not being deleted, unless its cleanup creates the object. An existing object that does not belong to the resource is not
  * taken over: see {@link Owners}. An object of a kind that the API server does not serve does not exist, so that its deletion succeeds.
  * Deletes and patches name the UID of the observed object, so they cannot reach a successor of its name.
  */
@@ -50,7 +54,7 @@ public final class StepRunner<S, T> {
     private final Writer writer;
     private final Applier applier;
     private final StepTargets targets;
-    private final Pruner pruner;
+    private final Memory memory;
     private final SecretGenerator<S, T> secrets;
     private final WorkloadApplier<S, T> workloads;
 
@@ -61,15 +65,22 @@ public final class StepRunner<S, T> {
         this.caches = caches;
         this.writer = writer;
         KindRef primary = KindRef.of(controller.kind());
-        BiPredicate<ResourceKey, String> exists = (key, uid) -> caches.of(primary)
-                .get(key)
-                .filter(object -> object.uid().equals(uid))
-                .isPresent();
+        // a resource that this process does not watch may be another shard's
+        Predicate<ResourceKey> exists =
+                key -> caches.of(primary).get(key).isPresent() || mayExist(writer.client(), primary, key);
         this.applier = new Applier(writer, new Owners(primary, writer.managers(), writer.applier(), exists));
         this.targets = new StepTargets(controller, caches);
-        this.pruner = new Pruner(controller, this, targets, caches, writer);
+        this.memory = new Memory(controller.kind(), writer);
         this.secrets = new SecretGenerator<>(this, writer, scheduler::random);
         this.workloads = new WorkloadApplier<>(this, writer);
+    }
+
+    Caches caches() {
+        return caches;
+    }
+
+    Memory memory() {
+        return memory;
     }
 
     StepTargets targets() {
@@ -79,11 +90,10 @@ public final class StepRunner<S, T> {
     /**
      * Carries out a step, and tells whether it changed something.
      *
-     * @param plan all steps of its plan
      * @throws StaleObservationException if the cluster has changed since the observation
      * @throws Exception if it failed
      */
-    boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
+    boolean run(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) throws Exception {
         if (step instanceof Step.Create create) {
             return create(attempt, create.object(), desired(create.object(), from), from);
         }
@@ -100,9 +110,6 @@ public final class StepRunner<S, T> {
         if (step instanceof Step.Remember remember) {
             return remember(attempt, remember.key(), remember.value(), from);
         }
-        if (step instanceof Step.Prune prune) {
-            return pruner.prune(attempt, prune, plan, from.meta());
-        }
         if (step instanceof Step.Patch patch) {
             return patch(attempt, patch.target(), patch.patch(), false, from);
         }
@@ -118,7 +125,31 @@ public final class StepRunner<S, T> {
         return perform(attempt, DeprecatedTypes.actionOf((Step.Perform) step), from);
     }
 
-    DesiredObject desired(KubernetesObject object, Snapshot<S, T> from) {
+    /** Tells whether a step would change nothing, as far as that is known without trying. */
+    boolean isNeedless(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
+        if (step instanceof Step.Apply apply) {
+            DesiredObject desired = desired(apply.object(), from);
+            return live(attempt, desired.target())
+                    .filter(live -> applier.isApplied(desired, live, from.meta()))
+                    .isPresent();
+        }
+        if (step instanceof Step.Remember remember) {
+            return remembered(attempt, remember.key(), from).equals(Optional.ofNullable(remember.value()));
+        }
+        return step instanceof Step.Keep || step instanceof Step.Prune;
+    }
+
+    /** Tells whether a step applies or keeps an owned Job that has not succeeded. */
+    boolean hasUnfinishedJob(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
+        return (step instanceof Step.Apply || step instanceof Step.Keep)
+                && targets.namedBy(List.of(step), from.meta())
+                        .filter(target -> target.kind().equals(BuiltInKinds.of(V1Job.class)))
+                        .flatMap(target -> live(attempt, target).stream())
+                        .anyMatch(job -> ours(job, from)
+                                && WorkloadProgress.of("Job", job).state() != WorkloadProgress.State.COMPLETE);
+    }
+
+    DesiredObject desired(KubernetesObject object, Snapshot<?, ?> from) {
         KindRef kind = targets.kind(object)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the kind of a " + object.getClass().getSimpleName()
@@ -128,9 +159,7 @@ public final class StepRunner<S, T> {
     }
 
     boolean create(ReconcileAttempt attempt, KubernetesObject object, DesiredObject desired, Snapshot<S, T> from) {
-        if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
-            return false;
-        }
+        checkCreation(attempt, desired, from);
         try {
             writer.complete(attempt, object, desired.target(), desired.json(), Optional.empty());
             writer.create(attempt, desired.target(), desired.json());
@@ -175,12 +204,12 @@ public final class StepRunner<S, T> {
             if (live.isPresent()) {
                 // while the resource is deleted with --cascade=orphan, its children lose their references for good
                 boolean adopts = ours(desired.json(), from) && !ours(live.get(), from);
-                return (!adopts || alive(attempt, from, true))
-                        && applier.update(attempt, desired, live.get(), from.meta());
+                if (adopts) {
+                    requireOwner(attempt, from, true);
+                }
+                return applier.update(attempt, desired, live.get(), from.meta());
             }
-            if (ours(desired.json(), from) && !alive(attempt, from, reconciledBefore(from))) {
-                return false;
-            }
+            checkCreation(attempt, desired, from);
             applier.create(attempt, desired, from.meta());
             return true;
         } catch (ApiException e) {
@@ -203,8 +232,8 @@ public final class StepRunner<S, T> {
         }
         boolean adopts =
                 ours(patch, from) && live.filter(there -> ours(there, from)).isEmpty();
-        if (adopts && !alive(attempt, from, true)) {
-            return false;
+        if (adopts) {
+            requireOwner(attempt, from, true);
         }
         JsonObject guarded = guarded(patch, of);
         if (live.isPresent()) {
@@ -241,35 +270,17 @@ public final class StepRunner<S, T> {
 
     /** A value on the resource. Unlike the observation, it reflects the earlier steps of this plan. */
     Optional<String> remembered(ReconcileAttempt attempt, String key, Snapshot<S, T> from) {
-        JsonObject latest = attempt.result(resource(from)).orElse(from.object());
-        return Optional.ofNullable(Json.at(latest, "metadata", "annotations", Remembered.annotation(key)))
-                .map(JsonElement::getAsString);
+        return memory.read(attempt, from).get(key);
+    }
+
+    /** The key under which the library remembers something about a child. */
+    String keyOf(String topic, ResourceKey child, Snapshot<S, T> from) {
+        return RememberedValues.of(from.object()).keyOf(topic, child, from.key());
     }
 
     /** Stores a value on the resource, or removes it if it is null. Tells whether that changed something. */
     boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<S, T> from) {
-        if (remembered(attempt, key, from).equals(Optional.ofNullable(value))) {
-            return false;
-        }
-        String annotation = Remembered.annotation(key);
-        ObjectRef own = resource(from);
-        var meta = Map.of("uid", from.meta().uid(), "annotations", Collections.singletonMap(annotation, value));
-        try {
-            writer.mergePatch(attempt, own, codec.encodePatch(Map.of("metadata", meta)));
-        } catch (ApiException e) {
-            if (e.conflict() || e.notFound()) {
-                writer.unknown(attempt, own);
-                throw new StaleObservationException(e.status());
-            }
-            if (e.reason().equals("Forbidden")) {
-                throw new StepRefusedException(
-                        StepRefusedException.FORBIDDEN,
-                        e.status() + ". The step annotates the resource: declare that with"
-                                + " ControllerOptions.plansMay(kind, \"patch\"), and install the roles again");
-            }
-            throw e;
-        }
-        return true;
+        return memory.remember(attempt, key, value, from);
     }
 
     private static JsonObject guarded(JsonObject patch, Step.Target of) {
@@ -386,23 +397,52 @@ public final class StepRunner<S, T> {
         return Owners.include(object, from.meta().uid());
     }
 
+    private static boolean mayExist(KubeClient client, KindRef kind, ResourceKey key) {
+        try {
+            return client.find(kind, key).isPresent();
+        } catch (ApiException e) {
+            if (e.code() != 403) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private void checkCreation(ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from) {
+        if (!ours(desired.json(), from)) {
+            return;
+        }
+        if (!from.cleanup().getAsBoolean()) {
+            requireOwner(attempt, from, reconciledBefore(from));
+        } else if (!Collections.disjoint(from.meta().finalizers(), List.of("foregroundDeletion", "orphan"))) {
+            throw new StepRefusedException(
+                    StepRefusedException.WAITING,
+                    "Kubernetes is still deleting or orphaning the children of the resource");
+        } else if (writer.find(resource(from), from.meta().uid()).isEmpty()) {
+            writer.gone(attempt, resource(from), from.meta().uid());
+            throw new StaleObservationException(resource(from) + " no longer exists");
+        }
+    }
+
     /**
-     * Tells whether the resource exists and is not being deleted.
+     * Checks that the resource exists and is not being deleted.
      *
      * @param doubtful whether the child may be the garbage collector's work; then the API server is asked, not only the cache
      * @throws StaleObservationException if the cache is out of date
      */
-    private boolean alive(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
+    private void requireOwner(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
+        if (from.meta().deleting()) {
+            throw new OwnerDeletedException();
+        }
         ObjectRef owner = resource(from);
         boolean shown = caches.of(owner.kind())
                 .get(from.key())
                 .filter(object -> object.uid().equals(from.meta().uid()) && !object.deleting())
                 .isPresent();
-        if (shown && doubtful && !lives(owner, from)) {
+        if (!shown || (doubtful && !lives(owner, from))) {
             writer.gone(attempt, owner, from.meta().uid());
             throw new StaleObservationException(owner + " no longer exists or is being deleted");
         }
-        return shown;
     }
 
     private static boolean reconciledBefore(Snapshot<?, ?> from) {

@@ -10,6 +10,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -46,7 +47,9 @@ final class StepTargets {
     /** A short description of a step that is the same in each attempt, for log, status and metrics. */
     String describe(Step step) {
         if (step instanceof Step.Perform perform) {
-            return FailureCauses.PERFORM + DeprecatedTypes.actionOf(perform);
+            return FinalizerRelease.of(step)
+                    .map(name -> "Release " + name)
+                    .orElseGet(() -> FailureCauses.PERFORM + DeprecatedTypes.actionOf(perform));
         }
         if (step instanceof Step.Remember remember) {
             return (remember.value() == null ? "Forget " : "Remember ") + remember.key();
@@ -65,25 +68,55 @@ final class StepTargets {
 
     /** All objects that these steps name, whether they are carried out or wait. */
     Stream<ObjectRef> namedBy(List<Step> steps, Meta resource) {
+        return flatten(steps)
+                .flatMap(step -> object(step)
+                        .flatMap(object -> kind(object).map(kind -> new ObjectRef(kind, key(object, kind, resource))))
+                        .or(() -> observed(step).flatMap(this::target))
+                        .stream());
+    }
+
+    /** For each step by its description, the number of waiting parts around it. */
+    Map<String, Integer> countWaits(List<Step> steps) {
+        var counts = new HashMap<String, Integer>();
+        for (Step step : steps) {
+            if (step instanceof Step.Independent part) {
+                countWaits(part.steps()).forEach((name, count) -> counts.merge(name, count, Math::min));
+            } else if (step instanceof Step.Waiting part) {
+                countWaits(part.steps()).forEach((name, count) -> counts.merge(name, count + 1, Math::min));
+            } else {
+                counts.put(describe(step), 0);
+            }
+        }
+        return counts;
+    }
+
+    /** The single steps in order, whether they are carried out or wait. */
+    static Stream<Step> flatten(List<Step> steps) {
         return steps.stream().flatMap(step -> {
-            if (step instanceof Step.Independent group) {
-                return namedBy(group.steps(), resource);
+            if (step instanceof Step.Independent part) {
+                return flatten(part.steps());
             }
-            if (step instanceof Step.Waiting group) {
-                return namedBy(group.steps(), resource);
-            }
-            return object(step)
-                    .flatMap(object -> kind(object).map(kind -> new ObjectRef(kind, key(object, resource))))
-                    .or(() -> observed(step).flatMap(this::target))
-                    .stream();
+            return step instanceof Step.Waiting part ? flatten(part.steps()) : Stream.of(step);
         });
     }
 
-    private static ResourceKey key(KubernetesObject object, Meta resource) {
+    /** The steps that can have an effect, in order. */
+    static Stream<Step> active(List<Step> steps) {
+        return steps.stream()
+                .filter(step -> !(step instanceof Step.Keep || step instanceof Step.Waiting))
+                .flatMap(step -> step instanceof Step.Independent part ? active(part.steps()) : Stream.of(step));
+    }
+
+    /** The object that a step applies. */
+    static Optional<KubernetesObject> applied(Step step) {
+        return step instanceof Step.Apply || step instanceof Step.ApplyWorkload ? object(step) : Optional.empty();
+    }
+
+    static ResourceKey key(KubernetesObject object, KindRef kind, Meta resource) {
         V1ObjectMeta meta = object.getMetadata();
         String namespace = Objects.requireNonNullElse(meta.getNamespace(), "");
-        return new ResourceKey(
-                namespace.isEmpty() ? resource.namespace() : namespace, Objects.requireNonNull(meta.getName()));
+        String implied = namespace.isEmpty() ? resource.namespace() : namespace;
+        return new ResourceKey(kind.namespaced() ? implied : "", Objects.requireNonNull(meta.getName()));
     }
 
     private static Optional<KubernetesObject> object(Step step) {

@@ -13,7 +13,6 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.Optional;
 
 /**
@@ -36,7 +35,7 @@ final class WorkloadApplier<S, T> {
     /** Carries out the step, and tells whether it changed something. */
     boolean apply(ReconcileAttempt attempt, Step.ApplyWorkload step, Snapshot<S, T> from) {
         DesiredObject desired = runner.desired(step.object(), from);
-        String memory = Remembered.keyOf("replicas", desired.target().key());
+        String memory = runner.keyOf("replicas", desired.target().key(), from);
         Optional<JsonObject> live = runner.live(attempt, desired.target());
         if (step.replaceable()
                 && !from.meta().deleting()

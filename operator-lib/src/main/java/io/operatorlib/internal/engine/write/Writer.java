@@ -1,10 +1,12 @@
 package io.operatorlib.internal.engine.write;
 
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.json.Codec;
@@ -130,9 +132,10 @@ public final class Writer {
      *
      * @return whether that changed the object
      */
-    boolean takeOver(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+    boolean takeOver(ReconcileAttempt attempt, ObjectRef target, JsonObject object, Meta resource) {
         boolean changed = false;
-        for (String former : managers.former(object)) {
+        for (String former :
+                Iterables.concat(managers.former(object), managers.displaced(applier, resource, target, object))) {
             Duration wait = managers.keeps(object, former, scheduler.nanoTime());
             if (wait.isZero()) {
                 var meta = new JsonObject();

@@ -1,0 +1,143 @@
+package io.operatorlib.enginetests.plans;
+
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.Rollout;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a deleted resource loses its finalizer. */
+interface CleanupCases {
+    String FINALIZER = "example.com/cleanup";
+
+    record DropUser() implements ExternalAction {}
+
+    Workshop shop();
+
+    /** Deletes a resource whose reconciler adds the finalizer to these plans until then. Returns the count of cleanups. */
+    private AtomicInteger deleteWith(ControllerOptions options, Function<Observed<Spec, Status>, Plan<Status>> plans) {
+        var dropped = new AtomicInteger();
+        shop().start(Operator.named("apps")
+                .crd(Crd.hub(APP))
+                .options(options)
+                .controller(Controller.of(APP)
+                        .owns(V1Job.class)
+                        .owns(V1ConfigMap.class)
+                        .finalizer(FINALIZER)
+                        .handles(DropUser.class, (action, seen, context) -> dropped.incrementAndGet())
+                        .reconcile(seen -> seen.deleting()
+                                ? plans.apply(seen)
+                                : plans.apply(seen).finalizer(FINALIZER))));
+        shop().declare("a", "");
+        shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
+        return dropped;
+    }
+
+    private static Plan<Status> nothing() {
+        return Plan.of(Status.of(""));
+    }
+
+    private static Rollout backup(Observed<Spec, Status> seen) {
+        var pod = new V1PodSpec()
+                .restartPolicy("Never")
+                .addContainersItem(new V1Container().name("job").image("job"));
+        return Rollout.of(
+                seen,
+                new V1Job()
+                        .metadata(seen.childMeta("job"))
+                        .spec(new V1JobSpec().template(new V1PodTemplateSpec().spec(pod))));
+    }
+
+    private void awaitDeletion() {
+        shop().await("the deletion", () -> shop().get(APPS, "a").isEmpty());
+    }
+
+    @Test
+    default void theFinalizerStaysWhileTheCleanupWaits() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> seen.deleting()
+                        ? nothing().when(text(seen).equals("go"), nothing().run(new DropUser()))
+                        : nothing());
+        shop().awaitOutcome("False Waiting");
+
+        shop().submit("a", "go");
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
+
+    @Test
+    default void aPartThatHasAlwaysWaitedDoesNotBlockTheDeletion() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> nothing()
+                        .when(false, nothing().apply(backup(seen)))
+                        .when(seen.deleting(), nothing().run(new DropUser())));
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    default void aLastBackupRunsWithItsChildrenBeforeTheResourceGoes(boolean inWhen) {
+        deleteWith(ControllerOptions.of(APP), seen -> {
+            var cleanup = nothing()
+                    .apply(new V1ConfigMap().metadata(seen.childMeta("script")))
+                    .apply(backup(seen));
+            return inWhen || seen.deleting() ? nothing().when(seen.deleting(), cleanup) : nothing();
+        });
+        shop().awaitOutcome("False Waiting");
+        assertThat(shop().get(MAPS, "a-script").isEmpty()).isFalse();
+
+        shop().patchStatus(
+                        KindRef.assumed("batch/v1", "Job"),
+                        "a-job",
+                        "{'startTime':'2020-01-01T00:00:00Z','completionTime':'2020-01-01T00:00:00Z','succeeded':1,'conditions':"
+                                + "[{'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}");
+
+        awaitDeletion();
+    }
+
+    @Test
+    default void withExplicitRemovalAnEarlyReturnKeepsTheFinalizer() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP).explicitRemoval(),
+                seen -> text(seen).isEmpty()
+                        ? nothing()
+                        : nothing().run(new DropUser()).release(text(seen)));
+        shop().awaitOutcome("False Waiting");
+        shop().declare("a", "example.com/typo");
+        assertThat(shop().said("a", "Reconciled")).contains("does not declare the finalizer");
+
+        shop().submit("a", FINALIZER);
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
+}

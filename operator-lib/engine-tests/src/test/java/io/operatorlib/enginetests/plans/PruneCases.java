@@ -1,0 +1,197 @@
+package io.operatorlib.enginetests.plans;
+
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.MAPS;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
+import io.operatorlib.Selection;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.DeleteOptions;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whose a child is, and when it may be pruned. */
+interface PruneCases {
+    Workshop shop();
+
+    private static Plan<Status> map(Observed<Spec, Status> seen, String name) {
+        return Plan.of(Status.of("")).apply(new V1ConfigMap().metadata(seen.childMeta(name)));
+    }
+
+    private static Controller<Spec, Status> owner() {
+        return Controller.of(APP).owns(V1ConfigMap.class);
+    }
+
+    private static Controller<Spec, Status> part(String name, boolean named) {
+        Reconciler<Spec, Status> reconciler =
+                seen -> (text(seen).contains(name) ? map(seen, name) : Plan.of(Status.of(""))).prune();
+        return named ? owner().reconcile(name, reconciler) : owner().reconcile(reconciler);
+    }
+
+    private boolean hasMap(String name) {
+        return !shop().get(MAPS, name).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,true"})
+    default void reorderedControllersPruneOnlyWhatWasTurnedOff(boolean namedBefore, boolean namedAfter) {
+        shop().start(part("web", namedBefore), part("db", namedBefore));
+        shop().declare("a", "web db");
+        shop().await("both maps", () -> hasMap("a-web") && hasMap("a-db"));
+        String database = Json.uid(shop().get(MAPS, "a-db"));
+        shop().stop();
+        shop().submit("a", "db");
+
+        shop().start(part("db", namedAfter), part("web", namedAfter));
+
+        shop().await("a-web is pruned", () -> !hasMap("a-web"));
+        assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
+    }
+
+    @Test
+    default void theChildOfARemovedControllerStaysAndIsReported() {
+        shop().start(part("web", true), part("db", true));
+        shop().declare("a", "web db");
+        shop().await("the map", () -> hasMap("a-db"));
+        shop().stop();
+
+        shop().start(part("web", true));
+
+        shop().awaitOutcome("False OwnershipInDoubt");
+        assertThat(hasMap("a-db")).isTrue();
+    }
+
+    @Test
+    default void aChildStaysWhileItsReplacementFailsOrWaits() {
+        shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))
+                .independently(Plan.<Status>withoutStatus().when(!text(seen).equals("late"), map(seen, text(seen))))
+                .prune()));
+        shop().declare("a", "old");
+        shop().declare("a", "TYPO");
+        shop().declare("a", "late");
+        assertThat(hasMap("a-old")).isTrue();
+        assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting").contains("a-old", "a-late");
+
+        shop().declare("a", "new");
+        assertThat(hasMap("a-old")).isFalse();
+    }
+
+    @Test
+    default void aRestoredChildIsPrunedAndACopyOfItIsNot() {
+        shop().start(part("web", false));
+        shop().declare("a", "web");
+        JsonObject saved = shop().get(MAPS, "a-web");
+        shop().declare("a", "");
+
+        Json.object(saved, "metadata").addProperty("name", "a-copy");
+        shop().restore(MAPS, saved, shop().namespace, true);
+        Json.object(saved, "metadata").addProperty("name", "a-web");
+        shop().restore(MAPS, saved, shop().namespace, true);
+
+        shop().await("it is pruned", () -> !hasMap("a-web"));
+        assertThat(hasMap("a-copy")).isTrue();
+    }
+
+    @Test
+    default void aChildThatNoWatchShowsIsPrunedAfterARestart() {
+        var controller = Controller.of(APP)
+                .owns(Selection.of(V1ConfigMap.class).withLabel("forgotten"))
+                .reconcile(seen -> map(seen, text(seen)).prune());
+        shop().start(controller);
+        shop().declare("a", "old");
+        shop().stop();
+        shop().start(controller);
+
+        shop().declare("a", "new");
+
+        assertThat(hasMap("a-old")).isFalse();
+        assertThat(shop().said("a", "Remembered")).contains("a-new").doesNotContain("a-old");
+    }
+
+    @Test
+    default void nothingIsPrunedWhileAWatchedNamespaceIsSkipped() {
+        String other = shop().addNamespace();
+        var operator = Operator.named("apps")
+                .crd(Crd.hub(APP))
+                .skipForbiddenNamespaces()
+                .controller(owner().watches(V1Secret.class, secret -> Set.of(shop().key("a")))
+                        .reconcile(seen -> map(
+                                        seen, "" + seen.watched(V1Secret.class).size())
+                                .condition(Condition.ready(seen.unknown().isEmpty(), "Observed", ""))
+                                .prune()));
+        shop().client.create(ChildCases.SECRETS, other, Workshop.json("{'metadata':{'name':'route'}}"), "user");
+        shop().start(operator);
+        shop().declare("a", "");
+        shop().stop();
+        shop().forbid("namespaces/" + other);
+
+        shop().start(operator);
+
+        shop().awaitOutcome("False ObservationIncomplete");
+        assertThat(shop().said("a", "Ready")).startsWith("False");
+        assertThat(hasMap("a-1")).isTrue();
+
+        shop().stop();
+        shop().start(operator.options(ControllerOptions.of(APP).watchesWithinNamespace()));
+        shop().awaitOutcome("True");
+    }
+
+    @Test
+    default void anObjectWithoutAnOwnerIsSharedOnlyWithEqualContent() {
+        var controller = owner().reconcile(seen -> Plan.of(Status.of(""))
+                .apply(new V1ConfigMap()
+                        .metadata(new V1ObjectMeta().name("common"))
+                        .putDataItem("k", text(seen))));
+        shop().start(controller);
+        shop().declare("b", "same");
+        shop().stop();
+        shop().start(controller);
+        shop().declare("a", "same");
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+
+        shop().declare("a", "other");
+        assertThat(shop().said("a", "Reconciled"))
+                .startsWith("False AlreadyExists")
+                .contains("/b");
+        assertThat(shop().writes("/common")).isEqualTo(1);
+
+        shop().client.delete(APPS, shop().key("b"), DeleteOptions.DEFAULT);
+        shop().awaitOutcome("True");
+    }
+
+    @Test
+    default void withExplicitRemovalACustomResourceIsPrunedOnlyByItsKind() {
+        shop().start(Operator.named("apps")
+                .crd(Crd.hub(APP))
+                .options(ControllerOptions.of(APP).explicitRemoval())
+                .controller(Controller.of(APP).owns(APP).reconcile(seen -> switch (text(seen)) {
+                    case "parent" -> Plan.of(Status.of("")).apply(APP.object(seen.childMeta("data"), new Spec("")));
+                    case "named" -> Plan.of(Status.of("")).prune(APP);
+                    default -> Plan.of(Status.of("")).prune();
+                })));
+        shop().declare("a", "parent");
+        shop().declare("a", "all");
+        assertThat(shop().get(APPS, "a-data").isEmpty()).isFalse();
+
+        shop().declare("a", "named");
+        assertThat(shop().get(APPS, "a-data").isEmpty()).isTrue();
+    }
+}

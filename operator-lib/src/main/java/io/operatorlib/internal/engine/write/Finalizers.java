@@ -1,0 +1,124 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
+import io.operatorlib.Meta;
+import io.operatorlib.Plan;
+import io.operatorlib.internal.engine.attempt.FinalizerRelease;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores and removes the finalizers that a controller declares. Those of others are never changed. */
+final class Finalizers {
+    private static final Logger LOG = LoggerFactory.getLogger(Finalizers.class);
+
+    private final Controller<?, ?> controller;
+    private final Writer writer;
+    private final boolean explicit;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /** @param explicit whether only {@link Plan#release} removes a finalizer */
+    Finalizers(Controller<?, ?> controller, Writer writer, boolean explicit) {
+        this.controller = controller;
+        this.writer = writer;
+        this.explicit = explicit;
+    }
+
+    /** Stores those that the plan needs, and tells whether one was missing. */
+    boolean add(ReconcileAttempt attempt, Meta resource, Plan<?> plan) {
+        for (String name : Iterables.concat(plan.finalizers(), releasedBy(plan))) {
+            if (!controller.finalizers().contains(name)) {
+                throw new IllegalArgumentException("the controller of " + controller.kind()
+                        + " does not declare the finalizer " + name + ": add .finalizer(...)");
+            }
+        }
+        if (resource.deleting() || resource.finalizers().containsAll(plan.finalizers())) {
+            return false;
+        }
+        var all = new LinkedHashSet<>(resource.finalizers());
+        all.addAll(plan.finalizers());
+        write(attempt, resource, all);
+        return true;
+    }
+
+    /** Those that are to be removed once the plan is done. */
+    List<String> ending(Meta resource, Plan<?> plan) {
+        return held(resource)
+                .filter(name -> releasedBy(plan).contains(name)
+                        || (!explicit && !plan.finalizers().contains(name)))
+                .toList();
+    }
+
+    /** Removes those that the plan ends, and tells whether there was one. */
+    boolean remove(ReconcileAttempt attempt, Meta resource, Plan<?> plan, StepLedger ledger) {
+        List<String> ending = ending(resource, plan);
+        if (ending.isEmpty()) {
+            held(resource)
+                    .filter(name -> !plan.finalizers().contains(name))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        ledger.checkRelease();
+                        throw new StepRefusedException(
+                                StepRefusedException.WAITING,
+                                "the finalizer " + name + " stays until a plan releases it");
+                    });
+            return false;
+        }
+        ledger.checkRelease();
+        if (!explicit && !warned.getAndSet(true)) {
+            LOG.warn(
+                    "any plan without a finalizer removes it, also an early return: use Plan.release with"
+                            + " ControllerOptions.explicitRemoval kind={}",
+                    controller.kind());
+        }
+        var kept = new LinkedHashSet<>(resource.finalizers());
+        ending.forEach(kept::remove);
+        write(attempt, resource, kept);
+        return true;
+    }
+
+    /** The controller's finalizers for which a deletion waits. */
+    Stream<String> held(Meta resource) {
+        return resource.deleting()
+                ? resource.finalizers().stream().filter(controller.finalizers()::contains)
+                : Stream.empty();
+    }
+
+    private static List<String> releasedBy(Plan<?> plan) {
+        return StepTargets.active(plan.steps())
+                .flatMap(step -> FinalizerRelease.of(step).stream())
+                .toList();
+    }
+
+    private void write(ReconcileAttempt attempt, Meta resource, Set<String> finalizers) {
+        // a merge patch replaces the whole list, so it must be the list that was read
+        var meta = new JsonObject();
+        meta.addProperty("uid", resource.uid());
+        meta.addProperty("resourceVersion", resource.resourceVersion());
+        meta.add("finalizers", Json.array(finalizers));
+        var target = new ObjectRef(KindRef.of(controller.kind()), resource.key());
+        try {
+            writer.mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
+        } catch (ApiException e) {
+            if (e.conflict() || e.notFound()) {
+                // until the cache has caught up, the same plan would be made and carried out again at once
+                writer.unknown(attempt, target);
+                throw new StaleObservationException(e.status());
+            }
+            throw e;
+        }
+    }
+}

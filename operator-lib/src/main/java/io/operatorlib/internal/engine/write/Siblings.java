@@ -1,0 +1,115 @@
+package io.operatorlib.internal.engine.write;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Meta;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What the controllers of one kind have planned for each resource since the process started. That decides whose a child is where its
+ * {@link ChildRecord} does not, because the controllers had no names when it was written.
+ *
+ * <p><b>Limits.</b> One entry for each child of each resource, and none if the kind has one controller.
+ */
+final class Siblings {
+    private final Map<String, Controller<?, ?>> controllers = new LinkedHashMap<>();
+    private final Map<ResourceKey, Map<String, View>> views = new HashMap<>();
+
+    /** Whether a controller may prune a child. */
+    enum Verdict {
+        PRUNE,
+        KEEP,
+        /** Another controller has yet to say whether it wants the child. */
+        LATER,
+        IN_DOUBT
+    }
+
+    /**
+     * One controller's view of a resource.
+     *
+     * @param named the existing objects that any of its plans has named
+     * @param prunes the kinds that its last plan prunes
+     * @param unwanted the children that its last plan would have pruned
+     */
+    private record View(String version, Set<ObjectRef> named, Set<KindRef> prunes, Set<ObjectRef> unwanted) {}
+
+    /** Adds a controller by its field manager, before any of them starts. */
+    void add(String applier, Controller<?, ?> controller) {
+        controllers.put(applier, controller);
+    }
+
+    boolean isAlone() {
+        return controllers.size() == 1;
+    }
+
+    /** Records the objects that a plan names. */
+    synchronized void planned(
+            String applier, Meta resource, Set<ObjectRef> named, Set<KindRef> prunes, Predicate<ObjectRef> exists) {
+        var all = views.computeIfAbsent(resource.key(), any -> new HashMap<>());
+        var view = new View(version(resource), new HashSet<>(named), prunes, new HashSet<>());
+        View before = all.put(applier, view);
+        if (before != null) {
+            before.named().stream().filter(exists).forEach(view.named()::add);
+        }
+    }
+
+    /** Decides on a child that a controller would prune. */
+    synchronized Verdict judge(String applier, Meta resource, ObjectRef child) {
+        Map<String, View> all = views.getOrDefault(resource.key(), Map.of());
+        View own = Objects.requireNonNull(all.get(applier), "the plan is recorded before its steps");
+        own.unwanted().add(child);
+        Verdict verdict = Verdict.PRUNE;
+        for (var sibling : controllers.entrySet()) {
+            View view = all.get(sibling.getKey());
+            boolean current = view != null && view.version().equals(own.version());
+            if (view != null && current && view.unwanted().contains(child)) {
+                continue;
+            }
+            if (view != null && view.named().contains(child)) {
+                return Verdict.KEEP;
+            }
+            if (own.named().contains(child)) {
+                continue;
+            }
+            if (view == null || !current || view.prunes().contains(child.kind())) {
+                verdict = Verdict.LATER;
+            } else if (verdict == Verdict.PRUNE && owns(sibling.getValue(), child.kind())) {
+                verdict = Verdict.IN_DOUBT;
+            }
+        }
+        return verdict;
+    }
+
+    /** The field managers of the controllers that have planned for a resource, and have never named this object. */
+    synchronized List<String> strangersTo(Meta resource, ObjectRef child) {
+        return views.getOrDefault(resource.key(), Map.of()).entrySet().stream()
+                .filter(view -> !view.getValue().named().contains(child))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    synchronized void forget(String applier, ResourceKey resource) {
+        Map<String, View> all = views.get(resource);
+        if (all != null && all.remove(applier) != null && all.isEmpty()) {
+            views.remove(resource);
+        }
+    }
+
+    private static boolean owns(Controller<?, ?> controller, KindRef kind) {
+        return controller.owned().stream().map(KindRef::of).anyMatch(kind::equals);
+    }
+
+    private static String version(Meta resource) {
+        return resource.uid() + " " + resource.generation();
+    }
+}

@@ -1,0 +1,117 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.common.base.Suppliers;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.observe.Gaps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * How the steps of a plan have ended so far, and the rule for all that cannot be taken back: the observation was complete, and
+ * what it depends on is done.
+ *
+ * <p>Pruning and the release of a finalizer depend on all earlier steps. A remembered value depends on the earlier steps of its own
+ * sequence. If it follows an action, it records that action, and only a waiting action before that one still counts: otherwise an
+ * unrelated failure would repeat the action for as long as it lasts.
+ */
+final class StepLedger {
+    private final Gaps gaps;
+    private final List<Entry> entries;
+    private final int first;
+    private int lastAction;
+
+    /** How a step has ended. */
+    enum State {
+        /** It was carried out, or the cluster had its result already. */
+        DONE("is done"),
+        WAITING("waits"),
+        /** It has started a Job of a cleanup, which the deletion of its owner would end. */
+        RUNNING("has a Job that has not succeeded"),
+        SKIPPED("was skipped"),
+        FAILED("has failed");
+
+        private final String text;
+
+        State(String text) {
+            this.text = text;
+        }
+    }
+
+    private record Entry(String step, Supplier<State> state, boolean waitingAction) {}
+
+    StepLedger(Gaps gaps) {
+        this(gaps, new ArrayList<>());
+    }
+
+    private StepLedger(Gaps gaps, List<Entry> entries) {
+        this.gaps = gaps;
+        this.entries = entries;
+        this.first = entries.size();
+        this.lastAction = first;
+    }
+
+    /** The ledger of an independent sequence that begins here. */
+    StepLedger beginPart() {
+        return new StepLedger(gaps, entries);
+    }
+
+    void add(String step, State state) {
+        entries.add(new Entry(step, () -> state, false));
+    }
+
+    void addDoneAction(String step) {
+        add(step, State.DONE);
+        lastAction = entries.size();
+    }
+
+    /**
+     * Adds a step of a part that waits.
+     *
+     * @param unrecordedAction whether it is an action that its own part does not remember
+     * @param needless tells whether nothing is left for it to do. It may cost a request, so it is asked only when that matters
+     */
+    void addWaiting(String step, boolean unrecordedAction, BooleanSupplier needless) {
+        entries.add(new Entry(
+                step, Suppliers.memoize(() -> needless.getAsBoolean() ? State.DONE : State.WAITING), unrecordedAction));
+    }
+
+    void checkPrune(String child) {
+        check(child + " stays", gaps.all(), entries.stream());
+    }
+
+    void checkRelease() {
+        check("the finalizer stays", gaps.namespaces(), entries.stream());
+    }
+
+    void checkRemember() {
+        check(
+                "the value is not stored",
+                gaps.namespaces(),
+                Stream.concat(waitingActions(), entries.stream().skip(lastAction)));
+    }
+
+    /** An action that could not be remembered afterwards would run again with each retry. */
+    void checkRememberedAction() {
+        check("the action does not run", gaps.namespaces(), waitingActions());
+    }
+
+    private Stream<Entry> waitingActions() {
+        return entries.stream().skip(first).filter(Entry::waitingAction);
+    }
+
+    /** @throws StepRefusedException if the step has to wait */
+    private static void check(String result, List<String> unknown, Stream<Entry> needed) {
+        if (!unknown.isEmpty()) {
+            throw new StepRefusedException(StepRefusedException.INCOMPLETE, result + ", because " + unknown.get(0));
+        }
+        needed.filter(entry -> entry.state().get() != State.DONE).findFirst().ifPresent(open -> {
+            throw new StepRefusedException(
+                    StepRefusedException.WAITING,
+                    result + ", because the step \"" + open.step() + "\" "
+                            + open.state().get().text);
+        });
+    }
+}

@@ -1,6 +1,7 @@
 package com.example.portal;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
 import io.operatorlib.Selection;
 import io.operatorlib.conversion.ConversionServer;
@@ -18,7 +19,8 @@ public final class PortalOperator {
                 .crd(PortalApi.PORTAL_CRD.release("1.0.0"))
                 .crd(PortalApi.TENANT_CRD.release("1.0.0"))
                 .controller(PortalReconciler.controller())
-                .controller(TenantReconciler.controller(tenants));
+                .controller(TenantReconciler.controller(tenants))
+                .options(ControllerOptions.of(PortalApi.TENANT).explicitRemoval());
     }
 
     static Operator production() {

@@ -73,7 +73,7 @@ final class TenantReconciler {
     static Plan<TenantStatus> reconcile(Observed<TenantSpec, TenantStatus> seen) {
         var portal = seen.watched(PORTAL).stream().findFirst();
         if (seen.deleting()) { // tenants go with their Portal
-            return portal.isEmpty() ? EMPTY : EMPTY.run(new Change.Remove());
+            return (portal.isEmpty() ? EMPTY : EMPTY.run(new Change.Remove())).release(FINALIZER);
         }
         if (portal.map(CustomObject::status).map(PortalStatus::readyInstances).orElse(0) == 0) {
             return EMPTY.condition(Condition.ready(false, "WaitingForPortal", "the Portal has no ready instance"));

@@ -38,13 +38,12 @@ final class PlanExamples {
     static Plan<SiteStatus> unregister(Observed<SiteSpec, SiteStatus> seen) {
         var plan = Plan.<SiteStatus>withoutStatus();
         if (!(seen.externalState(DnsRecord.class) instanceof ExternalState.Known<DnsRecord> known)) {
-            return plan.finalizer("example.com/dns-record"); // the answer triggers the next reconcile
+            return plan; // the answer triggers the next reconcile
         }
         String address = SiteOperator.address(seen);
         return !address.equals(known.value().address())
-                ? plan
-                : plan.finalizer("example.com/dns-record")
-                        .run(new DnsChange.Unregister(seen.spec().host(), address));
+                ? plan.release("example.com/dns-record")
+                : plan.run(new DnsChange.Unregister(seen.spec().host(), address));
     }
     // endregion
 }

@@ -19,6 +19,7 @@ import io.operatorlib.ActionContext;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -108,7 +109,8 @@ public final class SiteOperator {
     // region unregister
     private static Plan<SiteStatus> unregister(Observed<SiteSpec, SiteStatus> seen) {
         return Plan.<SiteStatus>withoutStatus()
-                .run(new DnsChange.Unregister(seen.spec().host(), address(seen)));
+                .run(new DnsChange.Unregister(seen.spec().host(), address(seen)))
+                .release(FINALIZER);
     }
     // endregion
 
@@ -208,7 +210,8 @@ public final class SiteOperator {
                 .crd(Crd.hub(SITE)
                         .printerColumn("Host", ".spec.host")
                         .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status"))
-                .controller(controller(dns));
+                .controller(controller(dns))
+                .options(ControllerOptions.of(SITE).explicitRemoval());
     }
 
     public static void main(String[] args) {

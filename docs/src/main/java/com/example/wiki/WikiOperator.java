@@ -49,7 +49,7 @@ final class WikiOperator {
                         .owns(V1StatefulSet.class)
                         .owns(V1Job.class)
                         .owns(V1Deployment.class)
-                        .reconcile(seen -> reconcile(seen).and(firstImage(seen))));
+                        .reconcile("wiki", seen -> firstImage(seen).and(reconcile(seen))));
     }
 
     // region wiki-reconcile

@@ -54,15 +54,12 @@ class ExamplesTest {
                 .build());
         assertThat(registered.steps())
                 .containsExactly(new Step.Perform(new DnsChange.Unregister("www.example.com", address)));
-        assertThat(registered.finalizers()).hasSize(1);
         var unknown = PlanExamples.unregister(site().deleting().build());
         assertThat(unknown.steps()).isEmpty();
-        assertThat(unknown.finalizers()).hasSize(1);
         var gone = PlanExamples.unregister(site().deleting()
                 .externalState(DnsRecord.class, ExternalState.known(new DnsRecord("")))
                 .build());
-        assertThat(gone.steps()).isEmpty();
-        assertThat(gone.finalizers()).isEmpty();
+        assertThat(gone).isEqualTo(Plan.withoutStatus().release("example.com/dns-record"));
     }
 
     @Test
@@ -70,8 +67,7 @@ class ExamplesTest {
         var plan = PlanExamples.unregister(site().deleting()
                 .externalState(DnsRecord.class, ExternalState.known(new DnsRecord("elsewhere")))
                 .build());
-        assertThat(plan.steps()).isEmpty();
-        assertThat(plan.finalizers()).isEmpty();
+        assertThat(plan).isEqualTo(Plan.withoutStatus().release("example.com/dns-record"));
     }
 
     private static Observed.Builder<SiteSpec, SiteStatus> site() {

@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +59,10 @@ class SiteReconcilerTest {
 
         var plan = SiteOperator.reconcile(seen);
 
-        assertThat(plan.steps()).containsExactly(new Step.Perform(new DnsChange.Unregister(HOST, ADDRESS)));
-        assertThat(plan.finalizers()).isEmpty();
+        assertThat(plan)
+                .isEqualTo(Plan.withoutStatus()
+                        .run(new DnsChange.Unregister(HOST, ADDRESS))
+                        .release("example.com/dns-record"));
     }
 
     @Test

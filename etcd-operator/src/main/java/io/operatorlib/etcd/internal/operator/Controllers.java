@@ -53,8 +53,10 @@ import java.util.List;
 /** The controllers of the operator, one for each kind of custom resource. */
 public final class Controllers {
     /** Volume claims can outlive their cluster, so they are watched rather than owned. */
-    public static final ControllerOptions CLUSTER_OPTIONS =
-            ControllerOptions.of(ClusterSpec.KIND).plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");
+    public static final ControllerOptions CLUSTER_OPTIONS = ControllerOptions.of(ClusterSpec.KIND)
+            .explicitRemoval()
+            .watchesWithinNamespace()
+            .plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");
 
     /** A CronJob owns the Jobs that it starts, so all Jobs are watched rather than owned. */
     public static final ControllerOptions BACKUP_OPTIONS = ControllerOptions.of(BackupSpec.KIND)

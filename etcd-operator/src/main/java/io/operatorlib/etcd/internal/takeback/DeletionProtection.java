@@ -42,7 +42,7 @@ public final class DeletionProtection {
         var usual = Objects.requireNonNull(clusters.reconciler());
         return clusters.finalizer(FINALIZER)
                 .reconcile(seen -> seen.deleting() && seen.spec().isProtected()
-                        ? orphaned(seen)
+                        ? orphaned(seen).release(FINALIZER)
                         : guarded(seen, usual.reconcile(seen)));
     }
 
@@ -65,7 +65,7 @@ public final class DeletionProtection {
 
     private static Plan<ClusterStatus> guarded(Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
         if (seen.deleting()) {
-            return plan;
+            return plan.release(FINALIZER);
         }
         var metadata = new TreeMap<String, Object>();
         if (!seen.spec().isProtected() && seen.meta().finalizers().contains(FINALIZER)) {

@@ -3,6 +3,7 @@ package ${package};
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -36,7 +37,8 @@ public final class ${kind}Operator {
     static Operator operator() {
         return Operator.named("${artifactId}")
                 .crd(Crd.hub(KIND).revision(1))
-                .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile(${kind}Operator::reconcile));
+                .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile("page", ${kind}Operator::reconcile))
+                .options(ControllerOptions.of(KIND).explicitRemoval());
     }
 
     public static void main(String[] args) {

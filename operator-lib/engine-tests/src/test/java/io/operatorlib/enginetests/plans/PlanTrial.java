@@ -318,6 +318,7 @@ final class PlanTrial {
         copy.remove("status");
         JsonObject metadata = Json.object(copy, "metadata");
         Json.object(metadata, "annotations").remove("deprecated.daemonset.template.generation");
+        Json.object(metadata, "annotations").remove("child.operatorlib.io/positions.plans.example.com");
         if (Json.text(copy, "kind").equals("Job")) {
             Json.object(copy, "spec").remove("selector");
             for (JsonObject labels : List.of(

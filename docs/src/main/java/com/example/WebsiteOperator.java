@@ -20,6 +20,7 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -108,7 +109,8 @@ public final class WebsiteOperator {
                         .owns(V1ConfigMap.class)
                         .owns(V1Deployment.class)
                         .owns(V1Service.class)
-                        .reconcile(WebsiteOperator::reconcile));
+                        .reconcile("page", WebsiteOperator::reconcile))
+                .options(ControllerOptions.of(KIND).explicitRemoval());
     }
 
     public static void main(String[] args) {

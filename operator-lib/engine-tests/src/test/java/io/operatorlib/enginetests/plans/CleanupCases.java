@@ -103,6 +103,20 @@ interface CleanupCases {
         assertThat(dropped).hasPositiveValue();
     }
 
+    @Test
+    default void aChildThatIsNotCreatedAgainIsReportedWhileTheFinalizerStays() {
+        deleteWith(
+                ControllerOptions.of(APP),
+                seen -> nothing()
+                        .apply(new V1ConfigMap().metadata(seen.childMeta("map")))
+                        .finalizer(FINALIZER));
+
+        shop().client.delete(MAPS, shop().key("a-map"), DeleteOptions.DEFAULT);
+
+        shop().awaitOutcome("False Deleting");
+        assertThat(shop().get(MAPS, "a-map").isEmpty()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aLastBackupRunsWithItsChildrenBeforeTheResourceGoes(boolean inWhen) {

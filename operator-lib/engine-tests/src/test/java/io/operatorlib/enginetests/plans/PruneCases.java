@@ -80,6 +80,19 @@ interface PruneCases {
     }
 
     @Test
+    default void theChildOfAnotherOperatorForTheSameKindStays() {
+        shop().start(part("db", false));
+        shop().declare("a", "web db");
+        shop().stop();
+
+        shop().start(Operator.named("addon").controller(part("web", false)));
+        shop().declare("a", "db web");
+
+        assertThat(hasMap("a-db")).isTrue();
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+    }
+
+    @Test
     default void aChildStaysWhileItsReplacementFailsOrWaits() {
         shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))
                 .independently(Plan.<Status>withoutStatus().when(!text(seen).equals("late"), map(seen, text(seen))))

@@ -53,7 +53,10 @@ public final class FailureCauses {
             case "Undecodable", "WatchFailed", Failure.UNKNOWN_FIELDS, Failure.SPEC_PRUNED -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
-            case StepRefusedException.WAITING, StepRefusedException.IN_DOUBT, StepRefusedException.MOVED -> Cause.OTHER;
+            case StepRefusedException.DELETING,
+                    StepRefusedException.WAITING,
+                    StepRefusedException.IN_DOUBT,
+                    StepRefusedException.MOVED -> Cause.OTHER;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;
             default -> unlisted(reason);

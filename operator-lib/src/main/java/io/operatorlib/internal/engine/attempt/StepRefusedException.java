@@ -37,6 +37,9 @@ public final class StepRefusedException extends RuntimeException {
     /** The resource was restored or copied from another namespace, and nothing tells which. */
     public static final String MOVED = "NamespaceChanged";
 
+    /** The step would give a new child to a resource that is being deleted. */
+    public static final String DELETING = "Deleting";
+
     private static final long serialVersionUID = 1;
 
     private final String reason;

@@ -62,6 +62,11 @@ final class Finalizers {
                 .toList();
     }
 
+    /** Tells whether the deletion of a resource still waits for this controller after the plan. */
+    boolean areKept(Meta resource, Plan<?> plan) {
+        return held(resource).findAny().isPresent() && ending(resource, plan).isEmpty();
+    }
+
     /** Removes those that the plan ends, and tells whether there was one. */
     boolean remove(ReconcileAttempt attempt, Meta resource, Plan<?> plan, StepLedger ledger) {
         List<String> ending = ending(resource, plan);

@@ -10,7 +10,6 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
-import io.operatorlib.internal.engine.attempt.OwnerDeletedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -329,8 +328,15 @@ public final class PlanExecutor<S, T> {
                     if (change(step, name, ledger, values)) {
                         effects.add(name);
                     }
-                } catch (OwnerDeletedException lapsed) {
-                    return; // Kubernetes deletes the children anyway, so nothing depends on this one
+                } catch (StepRefusedException e) {
+                    if (!e.reason().equals(StepRefusedException.DELETING)) {
+                        throw e;
+                    }
+                    // the children go anyway, so no step depends on this one; but the reconciler may be waiting for it
+                    if (finalizers.areKept(from.meta(), plan)) {
+                        failed(name, e);
+                    }
+                    return;
                 }
             }
             if (step instanceof Step.Perform) {

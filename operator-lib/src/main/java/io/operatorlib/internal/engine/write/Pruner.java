@@ -284,8 +284,11 @@ final class Pruner {
             FieldManagers managers = writer.managers();
             String own = managers.identity(writer.applier());
             Set<String> authors = records.stream().map(ChildRecord::controller).collect(Collectors.toSet());
-            if (authors.isEmpty() && !managers.hasApplied(primary, child)) {
-                return Verdict.KEEP;
+            if (!managers.hasApplied(primary, child)) {
+                // only the managed fields tell this operator from another one for the same kind
+                boolean known = ManagedFields.entries(child).stream()
+                        .anyMatch(entry -> Json.text(entry, "operation").equals("Apply"));
+                return known || records.isEmpty() ? Verdict.KEEP : Verdict.IN_DOUBT;
             }
             boolean several = authors.remove(ChildRecord.identify(primary, ChildRecord.UNNAMED));
             boolean anonymous = authors.remove(ChildRecord.identify(primary, "")) || several || records.isEmpty();

@@ -13,7 +13,6 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
-import io.operatorlib.internal.engine.attempt.OwnerDeletedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -432,7 +431,9 @@ public final class StepRunner<S, T> {
      */
     private void requireOwner(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
         if (from.meta().deleting()) {
-            throw new OwnerDeletedException();
+            throw new StepRefusedException(
+                    StepRefusedException.DELETING,
+                    "the resource is being deleted, so only its cleanup can create children");
         }
         ObjectRef owner = resource(from);
         boolean shown = caches.of(owner.kind())

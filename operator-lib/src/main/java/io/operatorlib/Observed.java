@@ -8,6 +8,7 @@ import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.pods.WorkloadInspector;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -347,6 +348,12 @@ public final class Observed<S, T> {
                 .uid(meta().uid())
                 .controller(true)
                 .blockOwnerDeletion(true);
+    }
+
+    /** What the engine has read of the pods and claims of owned workloads; empty in a unit test. */
+    Optional<WorkloadInspector.Inspection> inspection() {
+        var type = WorkloadInspector.Inspection.class;
+        return owned.getOrDefault(type, List.of()).stream().findFirst().map(type::cast);
     }
 
     /** Builds an observation. */

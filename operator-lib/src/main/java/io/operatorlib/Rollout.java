@@ -1,19 +1,24 @@
 package io.operatorlib;
 
 import com.google.common.base.Suppliers;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1DaemonSet;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
 import io.kubernetes.client.openapi.models.V1Job;
-import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.json.Codec;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.pods.Findings;
+import io.operatorlib.internal.pods.HeldPods;
+import io.operatorlib.internal.pods.JobRun;
+import io.operatorlib.internal.pods.Revision;
+import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.internal.pods.WorkloadProgress;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A desired Deployment, StatefulSet, DaemonSet or Job, and how far the cluster has come towards it. An immutable value.
@@ -37,8 +43,6 @@ import java.util.function.Supplier;
  * success is {@linkplain Plan#remember remembered}, so deleting the Job does not repeat it. Deleting a failed Job does.
  */
 public final class Rollout {
-    private static final String REVISION = "operatorlib.io/revision";
-
     /** The name of a Job becomes a label of its pods. */
     private static final int LONGEST_JOB_NAME = 63;
 
@@ -46,18 +50,21 @@ public final class Rollout {
     private final KubernetesObject desired;
     private final String kind;
     private final ResourceKey key;
-    private final String revision;
+    private final Revision revision;
     private final boolean autoscaled;
     private final boolean replaceable;
     private final Optional<? extends KubernetesObject> live;
     private final Supplier<WorkloadProgress> progress = Suppliers.memoize(this::observedProgress);
 
     private Rollout(
-            Observed<?, ?> seen, KubernetesObject desired, String revision, boolean autoscaled, boolean replaceable) {
+            Observed<?, ?> seen,
+            KubernetesObject desired,
+            @Nullable Revision revision,
+            boolean autoscaled,
+            boolean replaceable) {
         this.seen = seen;
         this.desired = desired;
         this.kind = BuiltInKinds.of(desired.getClass()).kind();
-        this.revision = revision;
         this.autoscaled = autoscaled;
         this.replaceable = replaceable;
         V1ObjectMeta meta = desired.getMetadata();
@@ -70,6 +77,7 @@ public final class Rollout {
                 .filter(child -> wanted.name().equals(child.getMetadata().getName())
                         && wanted.namespace().equals(child.getMetadata().getNamespace()))
                 .findFirst();
+        this.revision = revision == null ? Revision.ofWorkload(desired, live) : revision;
     }
 
     /**
@@ -86,13 +94,12 @@ public final class Rollout {
             throw new IllegalArgumentException("the rollout of " + meta.getName()
                     + " can only be observed if the resource owns it: take its metadata from ownedMeta or childMeta");
         }
-        String revision = Remembered.hash(Json.object(Codec.SHARED.encodeObject(workload), "spec"));
-        return new Rollout(seen, with(workload, meta), revision, false, false);
+        return new Rollout(seen, with(workload, meta), null, false, false);
     }
 
     /**
      * Leaves {@code spec.replicas} of a Deployment or StatefulSet to an autoscaler. The desired value counts only when the
-     * workload is created. An existing workload keeps its replicas, whereas a plain apply without the field resets it to one.
+     * workload is created, or after the operator itself has set it to 0. Otherwise an existing workload keeps its replicas.
      */
     public Rollout autoscaled() {
         require("autoscaled", "Deployment", "StatefulSet");
@@ -102,7 +109,7 @@ public final class Rollout {
     /**
      * Replaces a StatefulSet if an immutable field has to change, such as {@code volumeClaimTemplates}. Its pods and claims
      * stay as they are, and the new StatefulSet adopts the pods. Nothing is deleted if the selector would change, or if the API
-     * server would refuse the new StatefulSet.
+     * server would refuse the new StatefulSet. The condition {@code WorkloadsUpToDate} names pods and claims that lack the change.
      */
     public Rollout replaceable() {
         require("replaceable", "StatefulSet");
@@ -111,11 +118,12 @@ public final class Rollout {
 
     /**
      * Runs a Job again only when this text changes, rather than at each change of its spec. Use it for work that a new image or
-     * a new release of the operator must not repeat, such as an import.
+     * a new release of the operator must not repeat, such as an import. The last success counts until the Job of another
+     * text succeeds, so the revert of a mistake repeats nothing.
      */
     public Rollout oncePer(String input) {
         require("oncePer", "Job");
-        return new Rollout(seen, desired, Remembered.hash(new JsonPrimitive(input)), autoscaled, replaceable);
+        return new Rollout(seen, desired, Revision.ofText(input), autoscaled, replaceable);
     }
 
     private void require(String method, String... kinds) {
@@ -124,9 +132,9 @@ public final class Rollout {
         }
     }
 
-    /** Tells whether all pods have the desired spec and are available; for a Job, whether it has succeeded. */
+    /** Tells whether all pods have the desired spec and are available, and former pods have stopped; for a Job, whether it has succeeded. */
     public boolean complete() {
-        return progress.get().state() == WorkloadProgress.State.COMPLETE;
+        return progress.get().complete();
     }
 
     /** Tells whether the Job has failed for good, or the Deployment has exceeded its progress deadline. */
@@ -149,66 +157,55 @@ public final class Rollout {
     public KubernetesObject desired() {
         var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
         var annotations = new TreeMap<>(annotations(desired));
-        annotations.put(REVISION, revision);
+        annotations.put(Revision.ANNOTATION, revision.written());
         return with(desired, meta.namespace(key.namespace()).name(key.name()).annotations(annotations));
     }
 
     private WorkloadProgress observedProgress() {
-        if (hasSucceededBefore()) {
-            return WorkloadProgress.SUCCEEDED;
+        if (desired instanceof V1Job) {
+            return jobRun().progress();
         }
-        return live.filter(this::isCurrent)
-                .map(workload -> WorkloadProgress.of(kind, Codec.SHARED.encodeObject(workload)))
+        return live.filter(workload -> revision.isIn(workload, desired))
+                .map(workload -> WorkloadProgress.of(kind, Codec.SHARED.encodeObject(workload))
+                        .with(findings(), autoscaled))
                 .orElse(WorkloadProgress.NOT_BEGUN);
     }
 
-    private boolean isCurrent(KubernetesObject workload) {
-        return revision.equals(annotations(workload).get(REVISION));
+    private Findings findings() {
+        return live.map(workload -> workload.getMetadata().getUid())
+                .flatMap(uid -> seen.inspection().map(inspection -> inspection.of(uid)))
+                .orElse(Findings.NONE);
     }
 
-    private boolean hasSucceededBefore() {
-        return desired instanceof V1Job
-                && seen.remembered(seen.keyOf("job", key)).equals(Optional.of(revision));
+    private JobRun jobRun() {
+        return new JobRun(seen, topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
     }
 
     <T> Plan<T> addedTo(Plan<T> plan) {
-        KubernetesObject workload = desired();
-        if (workload instanceof V1Job job) {
-            return run(plan, job);
+        for (String need : progress.get().needs()) {
+            plan = plan.warningEvent(WorkloadInspector.NEEDS_ACTION, this + ": " + need);
         }
-        return autoscaled || replaceable
-                ? plan.then(new Step.ApplyWorkload(workload, autoscaled, replaceable))
-                : plan.apply(workload);
+        if (desired instanceof V1Job) {
+            return jobRun().addTo(plan);
+        }
+        for (JsonObject pod : findings().held()) {
+            plan = plan.then(HeldPods.release(pod, seen.meta().uid()));
+        }
+        boolean keepsReplicas = autoscaled
+                || (replicas(desired).isEmpty()
+                        && live.flatMap(Rollout::replicas).orElse(1) > 1);
+        return keepsReplicas || replaceable
+                ? plan.then(new Step.ApplyWorkload(desired(), keepsReplicas, replaceable))
+                : plan.apply(desired());
     }
 
-    /** A Job gets its TTL only when its success is stored: otherwise it could disappear unseen, and would run again. */
-    private <T> Plan<T> run(Plan<T> plan, V1Job job) {
-        String success = seen.keyOf("job", key);
-        V1JobSpec spec = Objects.requireNonNull(job.getSpec(), () -> this + " has no spec");
-        Integer ttl = spec.getTtlSecondsAfterFinished();
-        if (live.isEmpty()) {
-            if (ttl != null) {
-                job.spec(Codec.SHARED
-                        .decode(V1JobSpec.class, Codec.SHARED.encode(spec))
-                        .ttlSecondsAfterFinished(null));
-            }
-            return hasSucceededBefore() ? plan : plan.forget(success).apply(job);
+    private static Optional<Integer> replicas(KubernetesObject workload) {
+        if (workload instanceof V1StatefulSet set) {
+            return Optional.ofNullable(set.getSpec()).map(V1StatefulSetSpec::getReplicas);
         }
-        KubernetesObject existing = live.get();
-        if (!annotations(existing).containsKey(REVISION)) {
-            // an earlier release of the operator has created it, and an upgrade must not repeat its work
-            return plan.patch(existing, Map.of("metadata", Map.of("annotations", Map.of(REVISION, revision))));
-        }
-        if (!isCurrent(existing)) {
-            return plan.delete(existing, DeletionPropagation.FOREGROUND);
-        }
-        if (!complete()) {
-            return plan.keep(existing);
-        }
-        Plan<T> done = plan.remember(success, revision);
-        return ttl == null
-                ? done.keep(existing)
-                : done.patch(existing, Map.of("spec", Map.of("ttlSecondsAfterFinished", ttl)));
+        return workload instanceof V1Deployment deployment
+                ? Optional.ofNullable(deployment.getSpec()).map(V1DeploymentSpec::getReplicas)
+                : Optional.empty();
     }
 
     private static Map<String, String> annotations(KubernetesObject object) {

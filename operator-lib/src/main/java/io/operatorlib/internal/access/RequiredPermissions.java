@@ -1,5 +1,11 @@
 package io.operatorlib.internal.access;
 
+import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Selection;
@@ -12,6 +18,7 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.leader.LeaderElection;
 import java.util.ArrayList;
@@ -19,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The permissions that an operator needs, derived from its CRDs and controllers. */
 public final class RequiredPermissions {
@@ -188,6 +196,7 @@ public final class RequiredPermissions {
             addWatched(owned);
             add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
         }
+        addForRollouts(controller);
         selections.addAll(controller.owned());
         for (Controller.Watched<?, ?, ?, ?> watched : controller.watched()) {
             addWatched(watched.selection());
@@ -201,6 +210,19 @@ public final class RequiredPermissions {
                 add(objects.kind(), "", "", Need.ALWAYS, List.of("get"));
             }
         });
+    }
+
+    /** Whether a reconciler uses rollouts is not known. These controllers are those for which counters can mislead most. */
+    private void addForRollouts(Controller<?, ?> controller) {
+        Predicate<Class<?>> owns = type ->
+                controller.owned().stream().anyMatch(owned -> owned.seenAs().equals(type));
+        KindRef pods = BuiltInKinds.of(V1Pod.class);
+        if (owns.test(V1StatefulSet.class)) {
+            add(pods, "", "", Need.IF_PLANNED, List.of("get", "list", "patch"));
+            add(BuiltInKinds.of(V1PersistentVolumeClaim.class), "", "", Need.IF_PLANNED, List.of("get"));
+        } else if (owns.test(V1Job.class) && (owns.test(V1Deployment.class) || owns.test(V1DaemonSet.class))) {
+            add(pods, "", "", Need.IF_PLANNED, List.of("list"));
+        }
     }
 
     /** A controller that watches objects of one name or namespace only needs no permission to read others. */

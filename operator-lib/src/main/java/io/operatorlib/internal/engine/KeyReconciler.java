@@ -24,6 +24,7 @@ import io.operatorlib.internal.engine.write.StatusWriter;
 import io.operatorlib.internal.engine.write.StepRunner;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -56,6 +57,7 @@ final class KeyReconciler<S, T> {
     private final EngineContext context;
     private final ControllerState<S, T> state;
     private final Scheduler scheduler;
+    private final WorkloadInspector workloads;
     private final PlanExecutor<S, T> executor;
     private final StatusWriter<S, T> status;
 
@@ -67,6 +69,7 @@ final class KeyReconciler<S, T> {
         this.context = context;
         this.state = state;
         this.scheduler = context.scheduler;
+        this.workloads = new WorkloadInspector(controller, context.client, scheduler);
         var writer = new Writer(
                 context.client,
                 scheduler,
@@ -121,7 +124,12 @@ final class KeyReconciler<S, T> {
         Optional<Snapshot<S, T>> snapshot;
         Optional<Failure> held;
         try {
-            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown, gaps(key));
+            snapshot = state.observer.observe(
+                    key,
+                    state.outcomes.of(key),
+                    state.poller::shown,
+                    gaps(key),
+                    seen -> workloads.addTo(seen, attempt::repeatAfter));
             held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
@@ -177,7 +185,7 @@ final class KeyReconciler<S, T> {
         if (plan == null) {
             return withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null"));
         }
-        return execute(attempt, from, plan);
+        return execute(attempt, from, workloads.report(from.key(), plan));
     }
 
     private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
@@ -303,5 +311,6 @@ final class KeyReconciler<S, T> {
         context.events.forget(state.observer.primary(), key);
         state.poller.forget(key);
         state.gauges.forget(key);
+        workloads.forget(key);
     }
 }

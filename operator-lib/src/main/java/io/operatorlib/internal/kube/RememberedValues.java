@@ -6,8 +6,8 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the namespace in which the {@linkplain #keyOf keys about children} were first made
  * @param writtenFor the resource that had the values when they were last stored
  */
-public record RememberedValues(SortedMap<String, String> values, String origin, ResourceKey writtenFor) {
+public record RememberedValues(NavigableMap<String, String> values, String origin, ResourceKey writtenFor) {
     public static final String CONDITION = "Remembered";
     public static final String HEADER = "operatorlib.io/remembered";
 
@@ -47,14 +47,15 @@ public record RememberedValues(SortedMap<String, String> values, String origin, 
             return annotated;
         }
         JsonObject copy = parse(storedCopy(resource));
-        SortedMap<String, String> values = texts(Json.object(copy, "values"));
+        NavigableMap<String, String> values = texts(Json.object(copy, "values"));
         if (!annotations.containsKey(HEADER)) {
             annotated.values.forEach(values::putIfAbsent);
         }
         return withHeader(values, copy, Json.key(resource));
     }
 
-    private static RememberedValues withHeader(SortedMap<String, String> values, JsonObject header, ResourceKey own) {
+    private static RememberedValues withHeader(
+            NavigableMap<String, String> values, JsonObject header, ResourceKey own) {
         // under another name the resource is a copy, which has children of its own
         return Json.text(header, "name").equals(own.name())
                 ? new RememberedValues(
@@ -166,7 +167,7 @@ public record RememberedValues(SortedMap<String, String> values, String origin, 
         return Json.diff(stored, wanted);
     }
 
-    private static SortedMap<String, String> texts(JsonObject object) {
+    private static NavigableMap<String, String> texts(JsonObject object) {
         var texts = new TreeMap<String, String>();
         object.keySet().forEach(name -> texts.put(name, Json.text(object, name)));
         return texts;

@@ -2,14 +2,18 @@ package io.operatorlib.internal.pods;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.pods.Findings.Issue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * How far the controller of a workload has come with the stored spec.
  *
  * @param message for a condition
+ * @param needs what a user has to do; the message includes it
  */
-public record WorkloadProgress(State state, String message) {
+public record WorkloadProgress(State state, String message, List<String> needs) {
     public static final WorkloadProgress NOT_BEGUN = underWay("waiting for the desired spec to take effect");
     public static final WorkloadProgress SUCCEEDED = new WorkloadProgress(State.COMPLETE, "succeeded");
 
@@ -20,14 +24,39 @@ public record WorkloadProgress(State state, String message) {
         FAILED
     }
 
+    private WorkloadProgress(State state, String message) {
+        this(state, message, List.of());
+    }
+
+    public boolean complete() {
+        return state == State.COMPLETE;
+    }
+
+    /** Corrects what the counters say by the pods and claims. A claim holds nothing up, because its pod serves. */
+    public WorkloadProgress with(Findings findings, boolean autoscaled) {
+        List<String> pods = autoscaled
+                ? findings.messages(Issue.STUCK_POD, Issue.FORMER_POD)
+                : findings.messages(Issue.STUCK_POD, Issue.FORMER_POD, Issue.SURPLUS_POD);
+        var parts = new ArrayList<>(List.of(message));
+        parts.addAll(pods);
+        parts.addAll(findings.messages(Issue.OUTDATED_CLAIM, Issue.UNKNOWN_PODS, Issue.UNKNOWN_CLAIMS));
+        return new WorkloadProgress(
+                complete() && !pods.isEmpty() ? State.UNDER_WAY : state,
+                String.join("; ", parts),
+                findings.messages(Issue.STUCK_POD, Issue.OUTDATED_CLAIM));
+    }
+
+    WorkloadProgress needing(String action) {
+        return new WorkloadProgress(state, action, List.of(action));
+    }
+
     /** Reads the status of a Deployment, StatefulSet, DaemonSet or Job. */
     public static WorkloadProgress of(String kind, JsonObject workload) {
         JsonObject status = Json.object(workload, "status");
         if (kind.equals("Job")) {
             return ofJob(status);
         }
-        if (!Json.text(workload, "metadata", "deletionTimestamp").isEmpty()
-                || Json.number(0, status, "observedGeneration") < Json.number(0, workload, "metadata", "generation")) {
+        if (deleting(workload) || behind(workload)) {
             return NOT_BEGUN;
         }
         if (kind.equals("DaemonSet")) {
@@ -37,12 +66,10 @@ public record WorkloadProgress(State state, String message) {
                     Json.number(0, status, "updatedNumberScheduled"),
                     Json.number(0, status, "numberAvailable"));
         }
-        // the spec of a StatefulSet leaves the pods below its partition as they are
-        long exempt = Json.number(0, workload, "spec", "updateStrategy", "rollingUpdate", "partition");
         WorkloadProgress pods = ofPods(
-                Json.number(1, workload, "spec", "replicas"),
+                replicas(workload),
                 Json.number(0, status, "replicas"),
-                Json.number(0, status, "updatedReplicas") + exempt,
+                Json.number(0, status, "updatedReplicas") + partition(workload),
                 Json.number(0, status, "availableReplicas"));
         boolean overdue = condition(status, "Progressing", "False")
                 .filter(progressing -> Json.text(progressing, "reason").equals("ProgressDeadlineExceeded"))
@@ -50,6 +77,55 @@ public record WorkloadProgress(State state, String message) {
         return overdue && pods.state() != State.COMPLETE
                 ? new WorkloadProgress(State.FAILED, "the progress deadline has passed; " + pods.message())
                 : pods;
+    }
+
+    /** Tells whether the controller of a workload reports that pods of an earlier template are left. */
+    public static boolean rolling(String kind, JsonObject workload) {
+        if (Json.number(0, workload, "status", "observedGeneration") == 0
+                || Json.number(0, workload, "metadata", "generation") == 1) {
+            return false;
+        }
+        if (behind(workload)) {
+            return true;
+        }
+        JsonObject status = Json.object(workload, "status");
+        JsonObject strategy = Json.object(workload, "spec", "updateStrategy");
+        // with a partition, OnDelete or a pause, the user decides how far a rollout goes
+        if (Json.text(strategy, "type").equals("OnDelete")
+                || partition(workload) > 0
+                || Json.flag(workload, "spec", "paused")) {
+            return false;
+        }
+        return switch (kind) {
+            case "Deployment" ->
+                Json.objects(status, "conditions").stream()
+                        .anyMatch(condition -> Json.text(condition, "type").equals("Progressing")
+                                && !Json.text(condition, "reason").equals("NewReplicaSetAvailable"));
+            case "StatefulSet" ->
+                !Json.text(status, "currentRevision").isEmpty()
+                        && !Json.text(status, "currentRevision").equals(Json.text(status, "updateRevision"));
+            default ->
+                Json.number(0, status, "updatedNumberScheduled") < Json.number(0, status, "currentNumberScheduled");
+        };
+    }
+
+    /** Tells whether the status is about an earlier spec. */
+    public static boolean behind(JsonObject object) {
+        return Json.number(0, object, "status", "observedGeneration")
+                < Json.number(0, object, "metadata", "generation");
+    }
+
+    public static boolean deleting(JsonObject object) {
+        return !Json.text(object, "metadata", "deletionTimestamp").isEmpty();
+    }
+
+    public static long replicas(JsonObject workload) {
+        return Json.number(1, workload, "spec", "replicas");
+    }
+
+    /** The number of pods that the spec of a StatefulSet leaves as they are. */
+    static long partition(JsonObject workload) {
+        return Json.number(0, workload, "spec", "updateStrategy", "rollingUpdate", "partition");
     }
 
     private static WorkloadProgress ofPods(long desired, long existing, long updated, long available) {
@@ -75,7 +151,7 @@ public record WorkloadProgress(State state, String message) {
                 .orElseGet(() -> underWay("running"));
     }
 
-    private static Optional<JsonObject> condition(JsonObject status, String type, String value) {
+    static Optional<JsonObject> condition(JsonObject status, String type, String value) {
         return Json.objects(status, "conditions").stream()
                 .filter(condition -> Json.text(condition, "type").equals(type)
                         && Json.text(condition, "status").equals(value))

@@ -1,4 +1,4 @@
-/** The check and the merge of partial pod templates. */
+/** Pods and their workloads: partial pod templates, and the progress of rollouts. */
 @NullMarked
 package io.operatorlib.internal.pods;
 

@@ -25,6 +25,7 @@ class PlanCasesIT
                 StatusCases,
                 ChildCases,
                 RolloutCases,
+                JobCases,
                 NameCases,
                 PruneCases,
                 CleanupCases,

@@ -18,6 +18,7 @@ class PlanCasesTest
                 StatusCases,
                 ChildCases,
                 RolloutCases,
+                JobCases,
                 NameCases,
                 PruneCases,
                 CleanupCases,

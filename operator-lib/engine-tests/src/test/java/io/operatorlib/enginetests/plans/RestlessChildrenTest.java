@@ -6,16 +6,20 @@ import static io.operatorlib.enginetests.plans.Workshop.deployment;
 import static io.operatorlib.enginetests.plans.Workshop.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -119,6 +123,36 @@ class RestlessChildrenTest {
             assertThat(shop.said("a", "Reconciled")).startsWith("True");
         }
         assertThat(shop.get(DEPLOYMENTS, "a").toString()).contains("app:30");
+    }
+
+    @Test
+    void aChildThatFollowsQuickChangesOfWatchedPodsIsNotHeldBack() {
+        var pods = KindRef.assumed("v1", "Pod");
+        shop.create(pods, "{'metadata':{'name':'p'},'spec':{'containers':[{'name':'c','image':'i'}]}}");
+        var plans = new AtomicInteger();
+        var failures = new ArrayList<Outcome>();
+        shop.start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .watches(V1Pod.class, (app, pod) -> true)
+                .reconcile(seen -> {
+                    if (plans.incrementAndGet() <= 20) { // so that no two plans see the same pod
+                        shop.patchStatus(pods, "p", "{'message':'" + plans + "'}");
+                    }
+                    if (seen.lastOutcome() instanceof Outcome.Failed failed) {
+                        failures.add(failed);
+                    }
+                    String message = String.valueOf(
+                            seen.watched(V1Pod.class).get(0).getStatus().getMessage());
+                    return Plan.of(Status.of(""))
+                            .apply(new V1ConfigMap()
+                                    .metadata(seen.childMeta("peers"))
+                                    .putDataItem("p", message));
+                }));
+        shop.declare("a", "");
+        shop.pass(Duration.ofSeconds(5));
+
+        assertThat(failures).isEmpty();
+        assertThat(Json.text(shop.get(Workshop.MAPS, "a-peers"), "data", "p")).isEqualTo("20");
     }
 
     @Test

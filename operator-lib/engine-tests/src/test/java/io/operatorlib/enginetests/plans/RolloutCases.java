@@ -79,6 +79,28 @@ interface RolloutCases {
     }
 
     @Test
+    default void onlyTheOperatorsOwnZeroGivesWayToTheDesiredReplicas() {
+        shop().start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            var deployment = Workshop.deployment(seen, new V1Container().image("i"));
+            deployment.getSpec().replicas(Map.of("off", 0, "on", 2, "more", 3).get(text(seen)));
+            var rollout = Rollout.of(seen, deployment);
+            return Plan.of(Status.of(""))
+                    .apply(List.of("on", "more").contains(text(seen)) ? rollout.autoscaled() : rollout);
+        }));
+        shop().declare("a", "off");
+        for (String next : List.of("on", "omitted")) {
+            shop().declare("a", next);
+            assertThat(replicas(DEPLOYMENTS)).as(next).isEqualTo(2);
+        }
+        shop().declare("a", "more");
+        shop().patch(DEPLOYMENTS, "a", "{'metadata':{'managedFields':[{}]},'spec':{'replicas':0}}");
+        for (String next : List.of("on", "more")) {
+            shop().declare("a", next);
+            assertThat(replicas(DEPLOYMENTS)).as(next).isZero();
+        }
+    }
+
+    @Test
     default void aStatefulSetIsReplacedOnlyByAValidOneThatAdoptsItsPods() {
         shop().start(Controller.of(APP).owns(V1StatefulSet.class).reconcile(seen -> {
             var pods = Workshop.deployment(seen, new V1Container().image("i")).getSpec();

@@ -7,18 +7,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
 import io.operatorlib.Step;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -107,6 +112,46 @@ class RolloutTest {
                                 job)
                         .complete())
                 .isTrue();
+    }
+
+    @Test
+    void argumentsThatOnlyChangeTheirOrderAreReported() {
+        var before = Rollout.of(empty, workload(V1Job.class, "template:{spec:{containers:[{name:c,args:[a,b]}]}}"));
+        var after = Rollout.of(
+                observed(V1Job.class, before.desired(), "active:1"),
+                workload(V1Job.class, "template:{spec:{containers:[{name:c,args:[b,a]}]}}"));
+        assertThat(Plan.withoutStatus().apply(after).events().toString())
+                .contains("containers[0].args has the same items");
+    }
+
+    /** The hash for all orders is stored, too. It is that of the sorted spec. */
+    @Test
+    void aSuccessWithSortedVariablesCountsForEveryOrder() {
+        String spec = "template:{spec:{containers:[{name:c,env:[VARIABLES]}]}}";
+        var sorted = Rollout.of(empty, workload(V1Job.class, spec.replace("VARIABLES", "{name:A},{name:B}")));
+        String hash = sorted.desired().getMetadata().getAnnotations().get("operatorlib.io/revision");
+        String key = Remembered.keyOf("job", new ResourceKey("default", "a"));
+        var other = workload(V1Job.class, spec.replace("VARIABLES", "{name:B},{name:A}"));
+        assertThat(Rollout.of(app().remembered(key, hash).build(), other).complete())
+                .isTrue();
+    }
+
+    @Test
+    void theCountOfTerminatingPodsDecidesIfPodsCannotBeRead() {
+        try (var shop = Workshop.simulated()) {
+            shop.forbid("pods");
+            shop.start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+                var web = Rollout.of(seen, Workshop.deployment(seen, new V1Container().image("i")));
+                return Plan.of(Status.of("")).apply(web).condition(web.readyCondition());
+            }));
+            shop.declare("a", "");
+            shop.patchStatus(Workshop.DEPLOYMENTS, "a", """
+                    {'observedGeneration':1,'replicas':1,'updatedReplicas':1,'readyReplicas':1,'availableReplicas':1,
+                     'terminatingReplicas':1}""");
+            shop.await("the wait", () -> shop.said("a", "Ready").matches("False.*former pods.*"));
+            shop.patchStatus(Workshop.DEPLOYMENTS, "a", "{'terminatingReplicas':0}");
+            shop.await("the end", () -> shop.said("a", "Ready").startsWith("True"));
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -46,6 +47,39 @@ public final class LiveOrder {
     /** Reorders the lists of a desired object in place. */
     public static void keep(JsonObject desired, JsonObject live) {
         keepInMembers(Json.object(desired, "spec"), Json.object(live, "spec"));
+    }
+
+    /** A copy that is the same for all orders with the same meaning. Its hash is stored, so it must not change between releases. */
+    public static JsonObject normalize(JsonObject spec) {
+        JsonObject copy = spec.deepCopy();
+        sortMembers(copy);
+        return copy;
+    }
+
+    private static void sortMembers(JsonObject object) {
+        for (String name : List.copyOf(object.keySet())) {
+            List<String> keys = KEYS.get(name);
+            if (object.get(name) instanceof JsonObject inner) {
+                sortMembers(inner);
+            } else if (keys != null && object.get(name) instanceof JsonArray items) {
+                sort(name, keys, items);
+            } else if (CONTAINERS.contains(name)) {
+                Json.objects(object, name).forEach(LiveOrder::sortMembers);
+            }
+        }
+    }
+
+    private static void sort(String name, List<String> keys, JsonArray items) {
+        var byKey = new TreeMap<String, JsonElement>();
+        items.forEach(item -> byKey.put(keyOf(item, keys).toString(), item));
+        if (byKey.size() == items.size()) {
+            Set<List<String>> meaning = findPrecedences(name, items.asList());
+            Collections.copy(items.asList(), List.copyOf(byKey.values()));
+            if (!meaning.equals(findPrecedences(name, items.asList()))) {
+                items.add(Json.array(
+                        meaning.stream().map(Object::toString).sorted().toList()));
+            }
+        }
     }
 
     private static void keepInMembers(JsonObject desired, JsonObject live) {

@@ -73,15 +73,22 @@ public final class Observer<S, T> {
     /**
      * Observes a resource.
      *
+     * @param more adds what no cache holds
      * @return empty if the resource does not exist, or its namespace is not selected
      * @throws UndecodableException if the resource, or an object that belongs to its observation, cannot be decoded: a
      *     child that cannot be decoded is not an absent child
      */
-    public Optional<Snapshot<S, T>> observe(ResourceKey key, Outcome lastOutcome, ExternalStates states, Gaps gaps) {
+    public Optional<Snapshot<S, T>> observe(
+            ResourceKey key,
+            Outcome lastOutcome,
+            ExternalStates states,
+            Gaps gaps,
+            Consumer<Observed.Builder<S, T>> more) {
         return selected(key).map(stored -> {
             JsonObject object = stored.json();
             var seen = observed(stored, () -> object, lastOutcome, states);
             gaps.all().forEach(seen::unknown);
+            more.accept(seen);
             return new Snapshot<>(object, seen.build(), gaps, () -> false);
         });
     }

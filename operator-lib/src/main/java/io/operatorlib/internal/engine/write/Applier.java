@@ -67,6 +67,7 @@ final class Applier {
         }
         owners.check(desired, live, resource);
         writer.paced(attempt, target, NoOpWriteCache.Part.APPLIED, desired.json(), live, () -> {
+            WorkloadApplier.warnOfAccidents(desired, live, writer.applier());
             JsonObject own = inherits ? adoptFields(attempt, desired, live, resource) : live;
             JsonObject checked = prepare(attempt, desired, own, resource);
             boolean adopts = Owners.include(desired.json(), resource.uid()) && !Owners.include(live, resource.uid());

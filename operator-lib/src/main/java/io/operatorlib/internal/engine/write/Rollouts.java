@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.pods.WorkloadProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,8 @@ final class Rollouts {
             Stream<JsonObject> written = attempt.written().stream()
                     .filter(target -> target.kind().equals(kind))
                     .flatMap(target -> attempt.result(target).stream())
-                    .filter(child -> Owners.include(child, owner) && selector.matches(child) && behind(child));
+                    .filter(child ->
+                            Owners.include(child, owner) && selector.matches(child) && WorkloadProgress.behind(child));
             Stream<JsonObject> rolling = !workload
                     ? Stream.empty()
                     : caches.of(selector).ownedBy(attempt.key(), owner).stream()
@@ -51,46 +53,12 @@ final class Rollouts {
                             .filter(child ->
                                     !child.broken() && !child.deleting() && selector.seenAs() == JsonObject.class)
                             .map(StoredObject::json)
-                            .filter(child -> rolling(kind.kind(), child));
+                            .filter(child -> WorkloadProgress.rolling(kind.kind(), child));
             Optional<JsonObject> first = Stream.concat(written, rolling).findFirst();
             if (first.isPresent()) {
                 return Optional.of(kind.kind() + " " + Json.key(first.get()).name());
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean behind(JsonObject child) {
-        return StatusDocument.observedGeneration(child) < Json.number(0, child, "metadata", "generation");
-    }
-
-    /** Tells whether the controller of a workload reports that pods of an earlier template are left. */
-    private static boolean rolling(String kind, JsonObject workload) {
-        if (StatusDocument.observedGeneration(workload) == 0
-                || Json.number(0, workload, "metadata", "generation") == 1) {
-            return false;
-        }
-        if (behind(workload)) {
-            return true;
-        }
-        JsonObject status = Json.object(workload, "status");
-        JsonObject strategy = Json.object(workload, "spec", "updateStrategy");
-        // with a partition, OnDelete or a pause, the user decides how far a rollout goes
-        if (Json.text(strategy, "type").equals("OnDelete")
-                || Json.number(0, strategy, "rollingUpdate", "partition") > 0
-                || Json.flag(workload, "spec", "paused")) {
-            return false;
-        }
-        return switch (kind) {
-            case "Deployment" ->
-                Json.objects(status, "conditions").stream()
-                        .anyMatch(condition -> Json.text(condition, "type").equals("Progressing")
-                                && !Json.text(condition, "reason").equals("NewReplicaSetAvailable"));
-            case "StatefulSet" ->
-                !Json.text(status, "currentRevision").isEmpty()
-                        && !Json.text(status, "currentRevision").equals(Json.text(status, "updateRevision"));
-            default ->
-                Json.number(0, status, "updatedNumberScheduled") < Json.number(0, status, "currentNumberScheduled");
-        };
     }
 }

@@ -71,7 +71,7 @@ public final class StepRunner<S, T> {
         this.targets = new StepTargets(controller, caches);
         this.memory = new Memory(controller.kind(), writer);
         this.secrets = new SecretGenerator<>(this, writer, scheduler::random);
-        this.workloads = new WorkloadApplier<>(this, writer);
+        this.workloads = new WorkloadApplier<>(this, writer, scheduler);
     }
 
     Caches caches() {
@@ -95,6 +95,9 @@ public final class StepRunner<S, T> {
     boolean run(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) throws Exception {
         if (step instanceof Step.Create create) {
             return create(attempt, create.object(), desired(create.object(), from), from);
+        }
+        if (step instanceof Step.Apply apply && WorkloadApplier.isJob(apply.object())) {
+            return workloads.run(attempt, apply.object(), from);
         }
         if (step instanceof Step.Apply apply) {
             DesiredObject desired = desired(apply.object(), from);
@@ -140,6 +143,11 @@ public final class StepRunner<S, T> {
 
     /** Tells whether a step applies or keeps an owned Job that has not succeeded. */
     boolean hasUnfinishedJob(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
+        if (step instanceof Step.Keep keep
+                && WorkloadApplier.isJob(keep.object())
+                && keep.object().getMetadata().getUid() == null) {
+            return true; // a rollout keeps its desired Job while that of another input has the name
+        }
         return (step instanceof Step.Apply || step instanceof Step.Keep)
                 && targets.namedBy(List.of(step), from.meta())
                         .filter(target -> target.kind().equals(BuiltInKinds.of(V1Job.class)))

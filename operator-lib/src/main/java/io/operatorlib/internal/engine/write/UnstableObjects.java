@@ -10,8 +10,12 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.pods.JobRun;
+import io.operatorlib.internal.pods.Revision;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Paces the writes of an object that never comes to rest. {@link RepeatedWrites} cannot do that where another controller
  * reacts to each write, as to a Deployment's: its events look like progress.
  *
- * <p><b>Flow.</b> There are two causes. In both the step fails while its write is held back for a growing time, and names the
+ * <p><b>Flow.</b> There are three causes. In each the step fails while its write is held back for a growing time, and names the
  * fields that differ.
  *
  * <ul>
@@ -32,18 +36,26 @@ import org.jspecify.annotations.Nullable;
  *       {@link #PROMPT} such writes in a row the plan is made again. If it has the same object, the change was real, and is
  *       written at once.
  *   <li>Another client has changed the object back after each of {@link #PROMPT_REPAIRS} equal writes.
+ *   <li>A Job has been created {@link #PROMPT_RUNS} times, each time for another input.
  * </ul>
  *
  * <p><b>Guarantees.</b> A change of the spec, of external state or of an object without an owner starts the counts anew, and
- * a plan that asks for an interval is written at that interval.
+ * a plan that asks for an interval is written at that interval. Two plans that have seen different objects may differ.
  *
- * <p><b>Limits.</b> One small entry for each object that a resource has updated since the last such change.
+ * <p><b>Limits.</b> One small entry for each object that a resource has updated since the last such change, and
+ * the last Job of each name.
  */
 final class UnstableObjects {
     private static final int PROMPT = 2;
 
     /** A person who edits an object by hand gives up sooner. */
     private static final int PROMPT_REPAIRS = 10;
+
+    /** Leaves room for inputs that follow other children while those start. */
+    private static final int PROMPT_RUNS = 4;
+
+    /** An event may have arrived before or after the observation of the next plan, so it excuses two. */
+    private static final int EXCUSED_PLANS = 2;
 
     /** A change within this time after a write is an answer to it. An autoscaler looks every 15 seconds. */
     private static final Duration ANSWER = Duration.ofSeconds(30);
@@ -54,6 +66,10 @@ final class UnstableObjects {
     private final Map<ResourceKey, Map<Write, Series>> resources = new HashMap<>();
     private final Map<ResourceKey, Duration> intervals = new HashMap<>();
 
+    private final Map<ResourceKey, Map<ObjectRef, Runs>> jobs = new HashMap<>();
+
+    private record Runs(int count, long at, JsonObject last) {}
+
     private record Write(ObjectRef target, NoOpWriteCache.Part part) {}
 
     private static final class Series {
@@ -63,6 +79,8 @@ final class UnstableObjects {
         private long writtenAt;
         private long planned;
         private boolean reverted;
+        private boolean hasDependents;
+        private int excused;
         private @Nullable JsonObject held;
     }
 
@@ -89,6 +107,8 @@ final class UnstableObjects {
             unchanged(resource, target, part);
         }
         series.planned = planned;
+        boolean excused = series.excused > 0;
+        series.excused = Math.max(0, series.excused - 1);
         if (planned == series.written) {
             if (!series.reverted) {
                 series.reverted = true;
@@ -105,7 +125,7 @@ final class UnstableObjects {
         } else if (tooSoon(resource, series.writes - PROMPT + 1, since)) {
             JsonObject before = series.held;
             series.held = content;
-            if (before == null) {
+            if (before == null || excused) {
                 throw new StaleObservationException(target + " has been another object in each of the last plans");
             }
             throw new StepRefusedException(
@@ -114,6 +134,36 @@ final class UnstableObjects {
                             + differences(content, before) + ". Remove the time, a random value or Objects.hash of byte"
                             + " arrays from it; Resources.contentHash is stable");
         }
+    }
+
+    /** Throws {@link StepRefusedException} unless a Job may be created now. */
+    synchronized void checkRun(ResourceKey resource, DesiredObject job, long now) {
+        Runs runs = jobs.getOrDefault(resource, Map.of()).get(job.target());
+        if (runs != null
+                && !sameInput(runs.last(), job.json())
+                && tooSoon(resource, runs.count() - PROMPT_RUNS + 1, Duration.ofNanos(now - runs.at()))) {
+            throw new StepRefusedException(
+                    StepRefusedException.UNSTABLE,
+                    "the Job has another input after each run, so it is started less and less often. It differs in "
+                            + differences(job.json(), runs.last())
+                            + ". Remove the time or a random value from it, or name its input with Rollout.oncePer");
+        }
+    }
+
+    /** Records the creation of a Job. */
+    synchronized void ran(ResourceKey resource, DesiredObject job, long now) {
+        Map<ObjectRef, Runs> own = jobs.computeIfAbsent(resource, any -> new HashMap<>());
+        own.values()
+                .removeIf(
+                        runs -> now - runs.at() > 2 * RepeatedWrites.DELAY.cap().toNanos());
+        Runs before = own.get(job.target());
+        int count = before == null || sameInput(before.last(), job.json()) ? 1 : before.count() + 1;
+        own.put(job.target(), new Runs(count, now, job.json()));
+    }
+
+    private static boolean sameInput(JsonObject one, JsonObject other) {
+        String[] input = {"metadata", "annotations", Revision.ANNOTATION};
+        return Json.text(one, input).equals(Json.text(other, input));
     }
 
     /** @param excess the number of writes beyond those that are prompt */
@@ -138,6 +188,8 @@ final class UnstableObjects {
         series.planned = written;
         series.writtenAt = now;
         series.reverted = false;
+        series.hasDependents = List.of("apps", "batch").contains(target.kind().group())
+                || BuiltInKinds.known(target.kind()).isEmpty();
     }
 
     /** Records that a plan has the same object as the one before. */
@@ -151,31 +203,50 @@ final class UnstableObjects {
 
     /** Records after which time the last plan wants the next one. */
     synchronized void asks(ResourceKey resource, Duration interval) {
-        if (resources.containsKey(resource)) {
+        if (resources.containsKey(resource) || jobs.containsKey(resource)) {
             intervals.put(resource, interval);
         }
     }
 
     /** Starts the count anew if a change is one of the resource's inputs, and not a possible answer to its writes. */
     synchronized void changed(ResourceKey resource, KindRef kind, Change change) {
-        var writes = resources.get(resource);
-        if (writes == null) {
+        Map<Write, Series> writes = resources.getOrDefault(resource, Map.of());
+        var object = new ObjectRef(kind, change.key());
+        if ((writes.isEmpty() && !jobs.containsKey(resource))
+                || jobs.getOrDefault(resource, Map.of()).containsKey(object)
+                || writes.keySet().stream().anyMatch(write -> write.target().equals(object))) {
             return;
         }
         StoredObject before = change.before();
         StoredObject after = change.after();
-        var object = new ObjectRef(kind, change.key());
         boolean input = before == null || after == null || !after.sameButForStatus(before);
         boolean owned = !Objects.requireNonNullElse(after, before).owners().isEmpty();
-        if (input
-                && (!owned || change.key().equals(resource))
-                && writes.keySet().stream().noneMatch(write -> write.target().equals(object))) {
-            forget(resource);
+        boolean itself = change.key().equals(resource);
+        if (input && (!owned || itself)) {
+            if (!itself || before == null || after == null || withoutJobs(before) != withoutJobs(after)) {
+                forget(resource);
+            }
+        } else if (!itself) {
+            // a pod may change because its workload was written, but hardly because of a ConfigMap or a Service
+            for (Series series : writes.values()) {
+                series.excused = EXCUSED_PLANS;
+                series.writes = series.hasDependents ? series.writes : 0;
+            }
         }
+    }
+
+    /** The record of a success is a result of the Job, and no new input. */
+    private static long withoutJobs(StoredObject resource) {
+        JsonObject json = resource.json().deepCopy();
+        JsonObject annotations = Json.object(json, "metadata", "annotations");
+        annotations.keySet().removeIf(name -> JobRun.isRecord(name) || name.equals(RememberedValues.HEADER));
+        Json.object(json, "metadata").add("annotations", annotations);
+        return Fingerprint.withoutStatus(json);
     }
 
     synchronized void forget(ResourceKey resource) {
         resources.remove(resource);
+        jobs.remove(resource);
         intervals.remove(resource);
     }
 

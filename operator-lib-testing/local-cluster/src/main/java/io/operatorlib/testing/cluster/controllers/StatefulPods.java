@@ -50,6 +50,17 @@ final class StatefulPods {
                 .anyMatch(template -> ordinal(template.getMetadata().getName() + "-" + set + "-", name) >= 0);
     }
 
+    /** Tells whether a pod has a volume for each claim template. */
+    static boolean hasClaims(V1StatefulSetSpec spec, V1Pod pod) {
+        List<V1Volume> volumes =
+                Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getVolumes).orElse(List.of());
+        return templates(spec).stream()
+                .allMatch(template -> volumes.stream()
+                        .anyMatch(volume -> volume.getPersistentVolumeClaim() != null
+                                && volume.getName()
+                                        .equals(template.getMetadata().getName())));
+    }
+
     private static List<V1PersistentVolumeClaim> templates(V1StatefulSetSpec spec) {
         return Optional.ofNullable(spec.getVolumeClaimTemplates()).orElse(List.of());
     }

@@ -88,6 +88,7 @@ final class StatefulSets {
         int first = StatefulPods.first(seen.spec());
         int end = first + replicas(seen);
         boolean settled = true;
+        boolean refused = false; // Kubernetes tries to add a missing volume to the pod, which is immutable
         for (int ordinal = first; ordinal < end; ordinal++) {
             Optional<V1Pod> pod = StatefulPods.find(pods, seen.meta().name(), ordinal);
             if (pod.isEmpty()) {
@@ -97,9 +98,14 @@ final class StatefulSets {
             }
             boolean available = pod.filter(found -> available(seen, found)).isPresent();
             settled &= available;
-            if (!available && ordered) {
+            refused |= pod.filter(found -> !StatefulPods.hasClaims(seen.spec(), found))
+                    .isPresent();
+            if ((!available || refused) && ordered) {
                 return plan;
             }
+        }
+        if (refused) {
+            return plan;
         }
         List<V1Pod> surplus = pods.stream()
                 .filter(pod -> isOutside(seen.meta().name(), pod, first, end))
@@ -123,14 +129,17 @@ final class StatefulSets {
         return set.namespace().equals(meta.getNamespace())
                 && meta.getDeletionTimestamp() == null
                 && (meta.getOwnerReferences() == null
-                        || meta.getOwnerReferences().isEmpty());
+                        || meta.getOwnerReferences().stream()
+                                .noneMatch(owner -> Boolean.TRUE.equals(owner.getController())));
     }
 
     /** Takes over what a former StatefulSet of this name has left, which was deleted with the policy {@code Orphan}. */
     private static Plan<V1StatefulSetStatus> adopt(
             Plan<V1StatefulSetStatus> plan, Observed<?, ?> seen, List<KubernetesObject> orphans) {
         for (KubernetesObject orphan : orphans) {
-            plan = plan.patch(orphan, Map.of("metadata", Map.of("ownerReferences", List.of(seen.ownerReference()))));
+            var owners = new ArrayList<>(List.of(seen.ownerReference()));
+            Optional.ofNullable(orphan.getMetadata().getOwnerReferences()).ifPresent(owners::addAll);
+            plan = plan.patch(orphan, Map.of("metadata", Map.of("ownerReferences", owners)));
         }
         return plan;
     }

@@ -1,0 +1,226 @@
+package io.operatorlib.internal.pods;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.pods.Findings.Finding;
+import io.operatorlib.internal.pods.Findings.Issue;
+import io.operatorlib.internal.queue.Backoff;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the {@link Findings} about a resource's workloads to its observation.
+ *
+ * <p><b>Flow.</b> Pods and claims are not cached. They are read once for each version of a workload, and again at growing
+ * intervals while something is found.
+ *
+ * <p><b>Limits.</b> A controller that uses no rollout sends no request. One entry for each inspected workload.
+ */
+public final class WorkloadInspector {
+    /** The reason of the Events that tell a user what to do for a rollout. */
+    public static final String NEEDS_ACTION = "RolloutNeedsAction";
+
+    private static final String CONDITION = "WorkloadsUpToDate";
+    private static final List<Class<? extends KubernetesObject>> TYPES =
+            List.of(V1Deployment.class, V1StatefulSet.class, V1DaemonSet.class);
+
+    /** Most pods stop within seconds, whereas a claim may wait for its user for days. */
+    private static final Backoff AGAIN = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+
+    private final List<Class<? extends KubernetesObject>> owned;
+    private final KubeClient client;
+    private final Scheduler scheduler;
+    private final PodAccess access;
+    private final boolean custom;
+    private final Map<ResourceKey, Map<String, Entry>> resources = new ConcurrentHashMap<>();
+
+    /** Whether the reconciler judges workloads that were not applied as rollouts. */
+    private volatile boolean unannotated;
+
+    private record Entry(String version, int times, Findings findings) {}
+
+    /** The findings of one observation. */
+    @FunctionalInterface
+    public interface Inspection {
+        /** Those for the workload with a UID. */
+        Findings of(String uid);
+    }
+
+    public WorkloadInspector(Controller<?, ?> controller, KubeClient client, Scheduler scheduler) {
+        this.owned = TYPES.stream()
+                .filter(type -> controller.owned().stream()
+                        .anyMatch(selection -> selection.seenAs().equals(type)))
+                .toList();
+        this.client = client;
+        this.scheduler = scheduler;
+        this.access = new PodAccess(client, scheduler);
+        this.custom = BuiltInKinds.known(KindRef.of(controller.kind())).isEmpty();
+    }
+
+    /**
+     * Completes an observation that has its owned objects.
+     *
+     * @param again asks for another reconcile after a time
+     */
+    public void addTo(Observed.Builder<?, ?> observation, Consumer<Duration> again) {
+        if (owned.isEmpty()) {
+            return;
+        }
+        Observed<?, ?> seen = observation.build();
+        Map<String, Entry> before = resources.getOrDefault(seen.meta().key(), Map.of());
+        var now = new LinkedHashMap<String, Entry>();
+        for (Class<? extends KubernetesObject> type : owned) {
+            for (KubernetesObject workload : seen.owned(type)) {
+                if (unannotated || Revision.of(workload).isPresent()) {
+                    String uid = Objects.toString(workload.getMetadata().getUid());
+                    now.put(uid, refresh(workload, before.get(uid)));
+                }
+            }
+        }
+        resources.compute(seen.meta().key(), (key, any) -> now.isEmpty() ? null : now);
+        now.values().stream()
+                .filter(entry -> entry.findings().pending())
+                .forEach(entry -> again.accept(AGAIN.delay(entry.times())));
+        Inspection inspection = uid -> {
+            Entry entry = now.get(uid);
+            if (entry != null) {
+                return entry.findings();
+            }
+            unannotated = true;
+            again.accept(AGAIN.delay(1));
+            return new Findings(List.of(new Finding(Issue.FORMER_POD, "the pods have not been read yet")), List.of());
+        };
+        observation.owned(Inspection.class, List.of(inspection));
+    }
+
+    private Entry refresh(KubernetesObject workload, @Nullable Entry last) {
+        String version = Objects.toString(workload.getMetadata().getResourceVersion());
+        if (last == null || !last.version().equals(version)) {
+            return new Entry(version, 1, inspect(workload));
+        }
+        return last.findings().equals(Findings.NONE) ? last : new Entry(version, last.times() + 1, inspect(workload));
+    }
+
+    private Findings inspect(KubernetesObject model) {
+        KindRef kind = BuiltInKinds.of(model.getClass());
+        JsonObject workload = Codec.SHARED.encodeObject(model);
+        WorkloadProgress counted = WorkloadProgress.of(kind.kind(), workload);
+        if (model instanceof V1StatefulSet && !counted.equals(WorkloadProgress.NOT_BEGUN)) {
+            return inspectSet(workload, counted.complete());
+        }
+        if (!counted.complete()) {
+            return Findings.NONE;
+        }
+        return new Findings(
+                access.list(workload)
+                        .map(pods -> PodChecks.findStopping(workload, pods))
+                        .orElseGet(() -> estimateStopping(kind, workload)),
+                List.of());
+    }
+
+    private Findings inspectSet(JsonObject set, boolean complete) {
+        Optional<List<JsonObject>> pods = access.list(set);
+        var found = new ArrayList<>(pods.map(all -> PodChecks.findStuck(set, all))
+                .orElseGet(() -> List.of(unknownPods(PodChecks.describeUnknown(set)))));
+        if (complete && !PodChecks.templates(set).isEmpty()) {
+            String namespace = Json.key(set).namespace();
+            // by name, because a claim that a user has supplied need not have the labels
+            Function<String, Optional<JsonObject>> claims =
+                    name -> client.find(PodAccess.CLAIMS, new ResourceKey(namespace, name));
+            found.addAll(access.ifAllowed(
+                            "get", PodAccess.CLAIMS, namespace, () -> PodChecks.findOutdatedClaims(set, claims))
+                    .orElseGet(() -> List.of(new Finding(
+                            Issue.UNKNOWN_CLAIMS,
+                            "the claims of " + Json.key(set).name()
+                                    + " are not checked, because the operator may not get persistentvolumeclaims"))));
+        }
+        return new Findings(
+                found,
+                pods.orElse(List.of()).stream()
+                        .filter(pod -> HeldPods.isAdopted(pod, set))
+                        .toList());
+    }
+
+    /** Uses the count of terminating pods, which older clusters lack. There, the last pods get their grace period. */
+    private List<Finding> estimateStopping(KindRef kind, JsonObject workload) {
+        boolean stopped = WorkloadProgress.replicas(workload) == 0;
+        long terminating = Json.number(-1, workload, "status", "terminatingReplicas");
+        if (terminating >= 0) {
+            return terminating == 0
+                    ? List.of()
+                    : List.of(new Finding(Issue.FORMER_POD, "former pods are still running: " + terminating));
+        }
+        if (stopped && Json.number(0, workload, "metadata", "generation") > 1) {
+            long grace = Json.number(0, workload, "spec", "template", "spec", "terminationGracePeriodSeconds");
+            // the cache drops the entry with the time at which the controller has counted the pods
+            boolean recent = client.find(kind, Json.key(workload)).stream()
+                    .flatMap(whole -> ManagedFields.entries(whole).stream())
+                    .map(entry -> Json.text(entry, "time"))
+                    .anyMatch(time -> !time.isEmpty()
+                            && Duration.between(Instant.parse(time), scheduler.now())
+                                            .toSeconds()
+                                    <= grace);
+            if (recent) {
+                return List.of(
+                        new Finding(Issue.FORMER_POD, "waiting for the grace period of former pods"), unknownPods(""));
+            }
+        }
+        return List.of(unknownPods(""));
+    }
+
+    private static Finding unknownPods(String advice) {
+        return new Finding(
+                Issue.UNKNOWN_PODS, "the pods are not checked, because the operator may not list pods" + advice);
+    }
+
+    /**
+     * Repeats in a condition what the rollouts of a plan need, because {@code Ready} is about one child at most. Only a plan with a
+     * status gets it: another one would not remove it again.
+     */
+    public <T> Plan<T> report(ResourceKey resource, Plan<T> plan) {
+        if (plan.status() == null || !custom) {
+            return plan;
+        }
+        List<String> needs = plan.events().stream()
+                .filter(event -> event.reason().equals(NEEDS_ACTION))
+                .map(Plan.Note::message)
+                .toList();
+        if (!needs.isEmpty()) {
+            return plan.condition(Condition.of(CONDITION, false, NEEDS_ACTION, String.join("; ", needs)));
+        }
+        return resources.getOrDefault(resource, Map.of()).values().stream()
+                .flatMap(entry -> entry.findings().messages(Issue.UNKNOWN_CLAIMS).stream())
+                .findFirst()
+                .map(message -> plan.condition(Condition.unknown(CONDITION, "Forbidden", message)))
+                .orElse(plan);
+    }
+
+    public void forget(ResourceKey resource) {
+        resources.remove(resource);
+    }
+}

@@ -1,9 +1,11 @@
 package io.operatorlib;
 
 import io.kubernetes.client.openapi.models.V1Secret;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -36,23 +38,32 @@ public final class GeneratedSecret {
 
     private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
 
+    private enum Option {
+        RETAINED,
+        SYNCED,
+        RENEWABLE
+    }
+
     private record Value(boolean text, int length) {}
 
     private final V1Secret template;
     private final Map<String, Value> values;
+    private final Set<Option> options;
 
-    private GeneratedSecret(V1Secret template, Map<String, Value> values) {
+    private GeneratedSecret(V1Secret template, Map<String, Value> values, Set<Option> options) {
         this.template = template;
         this.values = values;
+        this.options = options;
     }
 
     /**
-     * Begins with the metadata, the type and the fixed values of the Secret. Later changes of them are not written.
+     * Begins with the metadata, the type and the fixed values of the Secret. Labels, annotations and fixed values that are
+     * new in a later template are added. Existing ones are changed only with {@link #synced}.
      *
      * @throws IllegalArgumentException if the Secret has no name, or was read from the API
      */
     public static GeneratedSecret of(V1Secret template) {
-        return new GeneratedSecret(Plan.built(template), Map.of());
+        return new GeneratedSecret(Plan.built(template), Map.of(), Set.of());
     }
 
     /** Adds a key with 32 random letters and digits. */
@@ -70,6 +81,51 @@ public final class GeneratedSecret {
         return with(key, new Value(false, length));
     }
 
+    /**
+     * Keeps the Secret when its resource is deleted, as Kubernetes keeps the claims of a StatefulSet. It has no owner reference
+     * to the resource, and a later resource that generates it gets the same values.
+     */
+    public GeneratedSecret retained() {
+        return with(Option.RETAINED);
+    }
+
+    /**
+     * Changes and removes labels, annotations and fixed values with the template, as an apply does. The random values stay.
+     * This needs the permission to patch Secrets.
+     */
+    public GeneratedSecret synced() {
+        return with(Option.SYNCED);
+    }
+
+    /**
+     * Draws new values if a user deletes them, instead of failing with {@code SecretLost}. Use it for values on which no stored
+     * data depends, or which the operator can set again in the application.
+     */
+    public GeneratedSecret renewable() {
+        return with(Option.RENEWABLE);
+    }
+
+    /** Tells whether the Secret is {@link #renewable}. */
+    public boolean isRenewable() {
+        return options.contains(Option.RENEWABLE);
+    }
+
+    /** Tells whether the Secret is {@link #retained}. */
+    public boolean isRetained() {
+        return options.contains(Option.RETAINED);
+    }
+
+    /** Tells whether the Secret is {@link #synced}. */
+    public boolean isSynced() {
+        return options.contains(Option.SYNCED);
+    }
+
+    private GeneratedSecret with(Option option) {
+        var more = EnumSet.of(option);
+        more.addAll(options);
+        return new GeneratedSecret(template, values, more);
+    }
+
     private GeneratedSecret with(String key, Value value) {
         if (!KEY.matcher(key).matches()) {
             throw new IllegalArgumentException(
@@ -85,7 +141,7 @@ public final class GeneratedSecret {
         }
         var more = new TreeMap<>(values);
         more.put(key, value);
-        return new GeneratedSecret(template, more);
+        return new GeneratedSecret(template, more, options);
     }
 
     /** The Secret without its random values. */
@@ -110,7 +166,10 @@ public final class GeneratedSecret {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof GeneratedSecret that && template.equals(that.template) && values.equals(that.values);
+        return other instanceof GeneratedSecret that
+                && template.equals(that.template)
+                && values.equals(that.values)
+                && options.equals(that.options);
     }
 
     @Override

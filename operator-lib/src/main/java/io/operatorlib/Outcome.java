@@ -65,6 +65,21 @@ public sealed interface Outcome {
             return FailureCauses.of(step, reason, message);
         }
 
+        /** Tells whether the failed step creates, generates, applies, patches or deletes an object. */
+        public boolean writes() {
+            return FailureCauses.writes(step);
+        }
+
+        /** Tells whether the failed step is a {@code create} or a {@code generate}. */
+        public boolean creates() {
+            return FailureCauses.creates(step, "");
+        }
+
+        /** Like {@link #creates()}, for an object of this kind with any name. */
+        public boolean creates(String kind) {
+            return FailureCauses.creates(step, kind + " ");
+        }
+
         /** Tells whether the failed step writes the object of this kind, for example {@code Job}, and this name. */
         public boolean concerns(String kind, String name) {
             return FailureCauses.writes(step, kind + " " + name);

@@ -1,15 +1,14 @@
 package io.operatorlib.postgres;
 
-import com.google.common.hash.Hashing;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Renders the objects that all instances of a cluster share. */
@@ -21,7 +20,8 @@ final class ClusterResources {
 
     static Plan<PostgresStatus> all(Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan) {
         String name = seen.meta().name();
-        var whole = seen.owned(V1Secret.class).isEmpty() ? plan.create(passwords(seen)) : plan;
+        // a lost Secret is reported, but must not prevent a failover
+        var whole = plan.independently(Plan.<PostgresStatus>withoutStatus().generate(passwords(seen)));
         var ports = Map.of("postgres", PostgresCluster.CLIENT_PORT);
         return whole.apply(Resources.headlessService(meta(seen, name), PostgresCluster.labels(seen.meta()), ports))
                 .apply(Resources.service(meta(seen, name + "-primary"), selecting(seen, "primary"), ports))
@@ -46,16 +46,10 @@ final class ClusterResources {
                 .metadata(meta(seen, PostgresCluster.lease(seen.meta().name())));
     }
 
-    private static V1Secret passwords(Observed<?, ?> seen) {
-        return new V1Secret()
-                .metadata(meta(seen, seen.meta().name() + "-passwords"))
-                .putStringDataItem("superuser", password(seen, "superuser"))
-                .putStringDataItem("replication", password(seen, "replication"));
-    }
-
-    private static String password(Observed<?, ?> seen, String user) {
-        String secret = seen.meta().uid() + user + seen.nonce();
-        return Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).toString();
+    private static GeneratedSecret passwords(Observed<?, ?> seen) {
+        return GeneratedSecret.of(new V1Secret().metadata(meta(seen, seen.meta().name() + "-passwords")))
+                .password("superuser")
+                .password("replication");
     }
 
     private static Map<String, String> selecting(Observed<?, ?> seen, String role) {

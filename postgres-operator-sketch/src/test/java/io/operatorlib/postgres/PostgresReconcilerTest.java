@@ -16,7 +16,6 @@ import io.operatorlib.Step;
 import io.operatorlib.agent.AgentConfig;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -70,15 +69,9 @@ class PostgresReconcilerTest {
     }
 
     @Test
-    void passwordsAreCreatedOnceAndDifferForEachUser() {
-        var made = plan(seen(spec(null, null))).steps().stream()
-                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Secret)
-                .map(step -> (V1Secret) ((Step.Create) step).object())
-                .toList();
-        assertThat(made).hasSize(1);
-        assertThat(Objects.requireNonNull(made.get(0).getStringData()).values()).doesNotHaveDuplicates();
-        var again = plan(seen(spec(null, null)).owned(V1Secret.class, made)).steps();
-        assertThat(again).noneMatch(step -> step instanceof Step.Create create && create.object() instanceof V1Secret);
+    void eachUserGetsAGeneratedPasswordInAnIndependentPart() {
+        var part = (Step.Independent) plan(seen(spec(null, null))).steps().get(0);
+        assertThat(((Step.Generate) part.steps().get(0)).secret().keys()).containsExactly("replication", "superuser");
     }
 
     @Test

@@ -198,6 +198,9 @@ final class EventMapper<S, T> {
     }
 
     private void childChanged(KindRef kind, Change change) {
+        for (ResourceKey key : state.observer.secrets().observers(kind, change.key())) {
+            objectChanged(key, kind, change, change.key() + ", which it generates, has changed");
+        }
         var owners = new TreeSet<String>();
         if (change.before() != null) {
             owners.addAll(change.before().owners());

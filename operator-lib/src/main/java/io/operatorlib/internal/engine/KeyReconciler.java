@@ -203,6 +203,7 @@ final class KeyReconciler<S, T> {
                 released ? StatusWriter.Written.of(executed) : status.write(attempt, from, plan, outcome, executed);
         if (attempt.mayWrite()) {
             var events = new ArrayList<>(plan.events());
+            events.addAll(attempt.warnings());
             state.gauges.warning(from.key()).ifPresent(events::add);
             written.refused().ifPresent(why -> events.add(new Plan.Note(true, "StatusRefused", why.message())));
             if (written.hidden() && outcome instanceof Outcome.Failed failed) {

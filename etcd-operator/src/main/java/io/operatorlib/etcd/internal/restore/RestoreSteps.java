@@ -359,10 +359,9 @@ public final class RestoreSteps {
                                 List.copyOf(inventory.names()),
                                 pod.restored().orElse("the EtcdRestore " + restoration.restore()),
                                 undo(restoration, request, pod).orElse(null)));
-        // whichever failed last comes last, so that neither prevents the other
-        boolean othersFail = seen.lastOutcome() instanceof Outcome.Failed
-                && memberFailure(restoration, pod).isEmpty();
-        return othersFail ? first(plan) : next.withPlan(next.plan().and(plan));
+        // a restore must not wait for repairs of the cluster that it replaces
+        return next.withPlan(
+                Plan.<ClusterStatus>withoutStatus().independently(next.plan()).and(plan));
     }
 
     /** The new member is the only one in the record: the old ones end, and the others join it. */

@@ -167,15 +167,21 @@ public final class CertificateIssuer {
     private Set<String> members(Plan<ClusterStatus> next) {
         var members = new TreeSet<String>();
         certified().forEach(pod -> members.add(pod.name()));
-        for (Step step : next.steps()) {
-            if (step instanceof Step.Create create
+        addCreated(next.steps(), members);
+        return members;
+    }
+
+    private static void addCreated(List<Step> steps, Set<String> members) {
+        for (Step step : steps) {
+            if (step instanceof Step.Independent part) {
+                addCreated(part.steps(), members);
+            } else if (step instanceof Step.Create create
                     && create.object() instanceof V1Pod pod
                     && pod.getMetadata() != null
                     && mounts(pod, Objects.requireNonNull(pod.getMetadata().getName()))) {
                 members.add(pod.getMetadata().getName());
             }
         }
-        return members;
     }
 
     private static boolean mounts(V1Pod pod, String secret) {

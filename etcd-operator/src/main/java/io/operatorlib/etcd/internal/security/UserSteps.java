@@ -85,7 +85,7 @@ public final class UserSteps {
     private NextSteps changed(Passwords passwords, EtcdAuth.State state) {
         var own = OperatorUser.find(seen);
         if (own.isEmpty()) {
-            return changing("creating the operator's user", plan -> plan.create(OperatorUser.secret(seen)));
+            return changing("creating the operator's user", plan -> plan.generate(OperatorUser.secret(seen)));
         }
         var changes = ChangeUsers.first(UserChanges.of(seen.spec(), passwords, own.get(), state));
         if (!changes.isEmpty()) {

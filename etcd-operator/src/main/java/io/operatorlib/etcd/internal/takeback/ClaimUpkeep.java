@@ -41,7 +41,7 @@ public final class ClaimUpkeep {
             }
             boolean owned = Ownership.isOwn(part.meta(), seen);
             if (owned && MemberVolume.outlivesCluster(seen.spec())) {
-                first = owner(first, seen, part, false); // first, so that no failing step prevents it
+                first = first.independently(owner(Plan.withoutStatus(), seen, part, false));
             } else if (rests && !owned && !MemberVolume.outlivesCluster(seen.spec()) && mayGetOwner(seen, part)) {
                 last = owner(last, seen, part, true);
             }

@@ -224,6 +224,9 @@ public final class ClusterFixture {
     }
 
     private static Stream<String> words(Step step) {
+        if (step instanceof Step.Independent part) {
+            return part.steps().stream().flatMap(ClusterFixture::words);
+        }
         if (step instanceof Step.Create create) {
             return Stream.of(
                     "create " + create.object().getClass().getSimpleName().substring(2));

@@ -88,6 +88,25 @@ class OrdinaryOperatorsTest {
                         setsAReadinessGate()));
     }
 
+    @Test
+    void theTableMarksARunThatPassedOnlyByACondition() {
+        var scenario = Apps.scenario(
+                "creates its Secret",
+                ports -> Controller.of(Apps.KIND)
+                        .owns(V1Secret.class)
+                        .reconcile(seen -> seen.owned(V1Secret.class).isEmpty()
+                                ? Apps.reported(seen).create(new V1Secret().metadata(seen.childMeta("login")))
+                                : Apps.reported(seen)));
+        for (Neighbour other : Neighbour.values()) {
+            scenario = other == Neighbour.NEW_UID ? scenario : scenario.withoutNeighbour(other, "not the subject");
+        }
+        assertThat(Chaos.of(1).neighbours(scenario).table().lines())
+                .filteredOn(row -> row.contains("passed only by reporting"))
+                .singleElement()
+                .asString()
+                .contains("Orphan", "Reconciled");
+    }
+
     static ChaosScenario<SimCluster> createsAChildWithARandomName() {
         return Apps.replicated(
                 "creates a child with a random name",

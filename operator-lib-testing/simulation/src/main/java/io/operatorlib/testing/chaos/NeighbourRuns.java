@@ -56,7 +56,7 @@ final class NeighbourRuns<W> {
     private record Planned(Neighbour neighbour, int number, Trial trial) {}
 
     /** @param impossible why the neighbour did not occur */
-    private record Result(RunResult run, Optional<String> impossible) {}
+    private record Result(RunResult run, Optional<String> impossible, String remark) {}
 
     NeighbourRuns(ChaosScenario<W> scenario, int every, Path folder) {
         this.scenario = scenario.convergesWithin(scenario.convergence().plus(DELAY))
@@ -111,7 +111,7 @@ final class NeighbourRuns<W> {
                 missing.add(one.neighbour() + ": " + result.impossible().get());
             } else {
                 times.merge(one.neighbour().name(), 1, Integer::sum);
-                rows.add(one.neighbour() + ": " + one.trial().description());
+                rows.add(one.neighbour() + ": " + one.trial().description() + result.remark());
             }
         }
         if (!failed.isEmpty()) {
@@ -170,14 +170,16 @@ final class NeighbourRuns<W> {
 
     private Result play(Consumer<Stage> trial, @Nullable Consumer<String> sink) {
         try (var run = new ScenarioRun<>(scenario)) {
+            var remark = new StringBuilder();
             var impossible = new ArrayList<String>(1);
             RunResult result = RunResult.of(run, SEED, sink, () -> "", (sim, coverage) -> {
                 W world = run.build(sim);
                 var stage = new Stage(sim, scenario.cluster(world), new Steps(run, sim, world));
                 trial.accept(stage);
                 stage.impossible().ifPresent(impossible::add);
+                remark.append(stage.remark());
             });
-            return new Result(result, impossible.stream().findFirst());
+            return new Result(result, impossible.stream().findFirst(), remark.toString());
         }
     }
 

@@ -27,6 +27,7 @@ class PlanCasesIT
                 RolloutCases,
                 JobCases,
                 NameCases,
+                SecretCases,
                 PruneCases,
                 CleanupCases,
                 MemoryCases {

@@ -20,6 +20,7 @@ class PlanCasesTest
                 RolloutCases,
                 JobCases,
                 NameCases,
+                SecretCases,
                 PruneCases,
                 CleanupCases,
                 MemoryCases {

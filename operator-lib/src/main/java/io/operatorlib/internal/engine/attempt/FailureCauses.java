@@ -59,6 +59,8 @@ public final class FailureCauses {
                     StepRefusedException.MOVED -> Cause.OTHER;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;
+            case StepRefusedException.SECRET_TERMINATING -> Cause.OTHER;
+            case StepRefusedException.SECRET_PROTECTED -> Cause.RECONCILER_FAILED;
             default -> unlisted(reason);
         };
     }
@@ -69,6 +71,16 @@ public final class FailureCauses {
         }
         // otherwise it is the name of an exception, or a reason that an admission webhook has chosen
         return reason.endsWith("Exception") || reason.endsWith("Error") ? Cause.RECONCILER_FAILED : Cause.FORBIDDEN;
+    }
+
+    /** Tells whether a step creates an object whose kind and name begin with this text. */
+    public static boolean creates(String step, String object) {
+        return step.startsWith("Create " + object) || step.startsWith("Generate " + object);
+    }
+
+    /** Tells whether a step writes any object. */
+    public static boolean writes(String step) {
+        return WRITES.stream().anyMatch(step::startsWith);
     }
 
     /** Tells whether a step writes an object, given as its kind and name. */

@@ -1,15 +1,18 @@
 package io.operatorlib.internal.engine.attempt;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +38,7 @@ public final class ReconcileAttempt {
     /** How long an interrupted attempt may take to end: code that reacts to interrupts does so at once. */
     static final Duration GRACE = Duration.ofSeconds(5);
 
+    private final Set<Plan.Note> warnings = new LinkedHashSet<>();
     private final ResourceKey key;
     private final Supplier<Duration> leadership;
     private final Duration limit;
@@ -227,5 +231,14 @@ public final class ReconcileAttempt {
     /** The failure of an attempt that is overdue. */
     public synchronized Failure overdue() {
         return Failure.deadline(step, allowed);
+    }
+
+    /** Adds a Warning Event to those of the plan. */
+    public synchronized void warn(String reason, String message) {
+        warnings.add(new Plan.Note(true, reason, message));
+    }
+
+    public synchronized List<Plan.Note> warnings() {
+        return List.copyOf(warnings);
     }
 }

@@ -21,6 +21,10 @@ public final class StepRefusedException extends RuntimeException {
 
     /** A generated Secret, or one of its values, no longer exists. */
     public static final String SECRET_LOST = "SecretLost";
+    /** The step would change or remove a generated value. */
+    public static final String SECRET_PROTECTED = "SecretProtected";
+    /** A generated Secret is being deleted. Later steps wait too, or they would start pods with its former values. */
+    public static final String SECRET_TERMINATING = "SecretTerminating";
 
     /** The object can be created only when its predecessor is gone. */
     public static final String REPLACING = "Replacing";

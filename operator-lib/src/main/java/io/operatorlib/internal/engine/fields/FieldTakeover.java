@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> Entries of other managers stay as they are. A field that was patched after the first apply, and never
  * applied, stays too: a plan may apply an object and label it. The rewriting changes no value, so a crash before the apply
- * does no damage. Of a Secret, only the metadata is taken over.
+ * does no damage. Of a Secret, only the metadata is taken over, and of a generated one nothing.
  *
  * @param applier the manager of the controller's applies
  * @param updater the manager of the operator's creates and patches
  * @param whole whether the desired object describes the whole object, and not some fields of an object of others
  */
 public record FieldTakeover(JsonObject desired, String applier, String updater, boolean whole) {
+    /** The annotation of a Secret that lists its generated keys. */
+    public static final String GENERATED_KEYS = "operatorlib.io/generated-keys";
+
     /** Members whose entries are independent: if an apply leaves one out, the entries that were only patched stay. */
     private static final Set<String> MAPS =
             Set.of("f:metadata", "f:labels", "f:annotations", "f:data", "f:binaryData", "f:spec");
@@ -68,7 +71,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
                 JsonObject left = secretValues(updated);
                 JsonObject removable = updated.deepCopy();
                 removable.keySet().removeAll(left.keySet());
-                if (entry.isEmpty() && whole) {
+                if (entry.isEmpty() && whole && Json.at(live, "metadata", "annotations", GENERATED_KEYS) == null) {
                     applied = ManagedFields.union(
                             applied, ManagedFields.without(removable, ManagedFields.path(FINALIZERS)));
                     left = ManagedFields.union(left, finalizers(updated));

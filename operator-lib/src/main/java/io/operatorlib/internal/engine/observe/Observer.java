@@ -44,6 +44,7 @@ public final class Observer<S, T> {
     private final SelectedNamespaces namespaces;
     private final KubeClient client;
     private final Scheduler scheduler;
+    private final UnownedSecrets secrets;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
     private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
 
@@ -61,6 +62,7 @@ public final class Observer<S, T> {
         this.namespaces = namespaces;
         this.client = client;
         this.scheduler = scheduler;
+        this.secrets = new UnownedSecrets(controller, caches, client);
         controller.watched().forEach(each -> watched.add(watching(each)));
     }
 
@@ -170,6 +172,7 @@ public final class Observer<S, T> {
             others |= objects.resourceChanged(change, observes);
         }
         if (change.after() == null) {
+            secrets.forget(change.key());
             reads.values().forEach(objects -> objects.asked(change.key(), Set.of()));
         } else if (!change.isOfStatus()) {
             reads.values().forEach(objects -> objects.edited(change.key()));
@@ -205,11 +208,15 @@ public final class Observer<S, T> {
     private <C extends KubernetesObject, V> void addOwned(
             Observed.Builder<S, T> builder, Selection<C, V> selection, StoredObject owner) {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
-        List<V> children = cache.ownedBy(owner.key(), owner.uid()).stream()
+        List<StoredObject> stored = cache.ownedBy(owner.key(), owner.uid()).stream()
                 .flatMap(child -> cache.withContent(child).stream())
                 .filter(child -> child.owners().contains(owner.uid()))
-                .map(child -> reader.object(selection, child))
                 .toList();
+        if (UnownedSecrets.isSecret(cache.selector().kind())) {
+            stored = secrets.addTo(stored, cache, builder.build());
+        }
+        List<V> children =
+                stored.stream().map(child -> reader.object(selection, child)).toList();
         wholeKind(selection)
                 .ifPresentOrElse(
                         kind -> builder.owned(kind, Observer.<C>same(children)),
@@ -245,6 +252,10 @@ public final class Observer<S, T> {
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),
                         () -> builder.watched(selection.seenAs(), concerning));
         noteServed(builder, selection, stored);
+    }
+
+    public UnownedSecrets secrets() {
+        return secrets;
     }
 
     /** The watched objects, by their types. */

@@ -44,7 +44,7 @@ record DesiredObject(ObjectRef target, JsonObject json, String version) {
     }
 
     /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
-    private static void moveStringData(JsonObject secret) {
+    static void moveStringData(JsonObject secret) {
         if (secret.remove("stringData") instanceof JsonObject texts && !texts.isEmpty()) {
             JsonObject data = Json.object(secret, "data");
             for (String key : texts.keySet()) {

@@ -136,7 +136,7 @@ final class Owners {
         return claims || (applied.isEmpty() && managers.kinds().stream().noneMatch(kind -> isOf(owner, kind)));
     }
 
-    private static boolean isOf(JsonObject owner, KindRef kind) {
+    static boolean isOf(JsonObject owner, KindRef kind) {
         String apiVersion = Json.text(owner, "apiVersion");
         return Json.text(owner, "kind").equals(kind.kind())
                 && apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))).equals(kind.group());

@@ -360,7 +360,11 @@ public final class PlanExecutor<S, T> {
                 ledger.checkRemember();
             }
             StepTargets.applied(step).ifPresent(child -> pruner.track(attempt, child, pruned, from));
-            return runner.run(attempt, step, from.meta().deleting() ? from.withCleanup(() -> isCleanup(name)) : from);
+            return runner.run(
+                    attempt,
+                    step,
+                    plan.steps(),
+                    from.meta().deleting() ? from.withCleanup(() -> isCleanup(name)) : from);
         }
 
         /**
@@ -381,7 +385,7 @@ public final class PlanExecutor<S, T> {
             }
             listener.actionBegins(from.key());
             try {
-                runner.run(attempt, step, from);
+                runner.run(attempt, step, plan.steps(), from);
             } finally {
                 listener.actionEnds(from.key());
             }

@@ -246,7 +246,10 @@ final class Pruner {
             if (live.isEmpty()) {
                 return true;
             }
-            if (!isOurs(target, live.get())) {
+            if (!new ProtectedKeys(runner, writer)
+                            .of(attempt, target, live.get(), from)
+                            .isEmpty()
+                    || !isOurs(target, live.get())) {
                 return false;
             }
             ledger.checkPrune(target.toString());

@@ -1,161 +1,380 @@
 package io.operatorlib.internal.engine.write;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Meta;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Step;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a Secret with random values once.
+ * Creates a Secret with random values once, and keeps the rest of it up to date.
  *
- * <p><b>Flow.</b> Create the Secret, or add the keys that it lacks → remember its keys on the resource. Only then can later
- * steps start pods that use the values.
+ * <p><b>Flow.</b> Check for {@link EarlierVolumes} → create the Secret, or patch what it lacks → remember its keys on the resource,
+ * and the Secret itself if it is {@linkplain UnownedSecrets no child}. Only then can later steps start pods that use the values.
  *
- * <p><b>Guarantees.</b> No value is overwritten. A remembered key is never generated again: if it is missing, the step fails.
- * A Secret that a user has supplied is used, and not changed.
+ * <p><b>Guarantees.</b> No random value is overwritten. A remembered key is generated again only if it is renewable.
+ * A Secret that a user has supplied is used, and not changed. The permissions to get and create Secrets suffice, unless an existing
+ * one is to get a further random value, or to be retained or synced.
  */
 final class SecretGenerator<S, T> {
+    /** How late the reconciler sees a change of a Secret that no watch selects. */
+    private static final Duration UNWATCHED = Duration.ofMinutes(1);
+
+    private static final KindRef SECRETS = BuiltInKinds.of(V1Secret.class);
     private static final Logger LOG = LoggerFactory.getLogger(SecretGenerator.class);
 
     private final StepRunner<S, T> runner;
+    private final Caches caches;
     private final Writer writer;
     private final Supplier<RandomGenerator> random;
+    private final List<WatchSelector> observed;
+    private final ProtectedKeys keys;
+    private final EarlierVolumes volumes;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    SecretGenerator(StepRunner<S, T> runner, Writer writer, Supplier<RandomGenerator> random) {
+    SecretGenerator(
+            Controller<S, T> controller,
+            StepRunner<S, T> runner,
+            Caches caches,
+            Writer writer,
+            Supplier<RandomGenerator> random) {
         this.runner = runner;
+        this.caches = caches;
         this.writer = writer;
         this.random = random;
+        this.observed = UnownedSecrets.selectors(controller);
+        this.keys = new ProtectedKeys(runner, writer);
+        this.volumes = new EarlierVolumes(caches, writer);
+    }
+
+    ProtectedKeys keys() {
+        return keys;
     }
 
     /** Carries out the step, and tells whether it changed something. */
-    boolean generate(ReconcileAttempt attempt, GeneratedSecret secret, Snapshot<S, T> from) {
-        if (from.meta().deleting()) {
-            return false;
-        }
-        DesiredObject desired = runner.desired(secret.template(), from);
-        ObjectRef target = desired.target();
-        String memory = memoryOf(target, from);
-        var known = new TreeSet<String>();
-        runner.remembered(attempt, memory, from).ifPresent(keys -> known.addAll(List.of(keys.split(",", -1))));
-        // a cache is good enough only to confirm that there is nothing to do
-        Optional<JsonObject> live = runner.live(attempt, target)
-                .filter(cached -> known.containsAll(secret.keys())
-                        && missing(secret, cached).isEmpty())
-                .or(() -> writer.client().find(target.kind(), target.key()));
-        var foreign = live.flatMap(object -> Owners.controlledByAnother(target, object, from.meta()));
-        if (foreign.isPresent()) {
-            throw foreign.get();
-        }
-        List<String> missing = missing(secret, live.orElseGet(JsonObject::new));
-        if (!Collections.disjoint(missing, known)) {
-            throw new StepRefusedException(
-                    StepRefusedException.SECRET_LOST,
-                    target + (live.isEmpty() ? " has been deleted" : " has lost " + String.join(", ", missing))
-                            + ", and the application may still need the values: restore them, or remove the annotation "
-                            + Remembered.annotation(memory) + " from this resource to generate new ones");
-        }
-        if (live.isEmpty()) {
-            desired.json().add("data", Json.merged(desired.json().get("data"), drawn(secret, missing)));
-            if (!runner.create(attempt, secret.template(), desired, from)) {
-                return false;
-            }
-        } else if (!missing.isEmpty()) {
-            add(attempt, target, live.get(), drawn(secret, missing));
-        } else {
-            updateOwnerVersion(attempt, desired, live.get());
-        }
-        known.addAll(secret.keys());
-        return runner.remember(attempt, memory, String.join(",", known), from) || !missing.isEmpty();
+    boolean generate(ReconcileAttempt attempt, GeneratedSecret secret, List<Step> plan, Snapshot<S, T> from) {
+        return new Generation(attempt, secret, plan, from).run();
     }
 
     /** A Secret that a plan deletes is not lost. This comes first, because after the deletion no plan names it any more. */
     void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<S, T> from) {
-        if (target.kind().group().isEmpty() && target.kind().kind().equals("Secret")) {
-            runner.remember(attempt, memoryOf(target, from), null, from);
+        if (UnownedSecrets.isSecret(target.kind())) {
+            runner.remember(attempt, keys.memoryOf(target, from), null, from);
         }
     }
 
-    private String memoryOf(ObjectRef secret, Snapshot<S, T> from) {
-        return runner.keyOf("secret", secret.key(), from);
-    }
-
-    private void add(ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject values) {
-        if (ManagedFields.entries(live).stream()
-                        .noneMatch(entry -> writer.managers().ours(Json.text(entry, "manager")))
-                && Owners.references(live).isEmpty()) {
-            throw new StepRefusedException(
-                    StepRefusedException.NOT_OWNED,
-                    target + " exists already, and is not the operator's to change: add the keys " + values.keySet());
-        }
-        var meta = new JsonObject();
-        meta.addProperty("resourceVersion", Json.resourceVersion(live));
-        var patch = new JsonObject();
-        patch.add("metadata", meta);
-        patch.add("data", values);
-        writer.mergePatch(attempt, target, patch);
-    }
-
-    /** Keeps the version in the owner references current, also for a Secret that the controller does not watch. */
-    private void updateOwnerVersion(ReconcileAttempt attempt, DesiredObject desired, JsonObject live) {
-        var references = new JsonArray();
-        for (JsonObject reference : Owners.references(live)) {
-            references.add(Owners.references(desired.json()).stream()
-                    .filter(wanted -> Json.text(wanted, "uid").equals(Json.text(reference, "uid")))
-                    .map(wanted ->
-                            Json.with(reference, "apiVersion", new JsonPrimitive(Json.text(wanted, "apiVersion"))))
-                    .findFirst()
-                    .orElse(reference));
-        }
-        if (references.asList().equals(Json.list(live, "metadata", "ownerReferences"))) {
+    /** Checks the volumes of a workload that precedes its {@code generate} step, or was not in the plan of that step. */
+    void checkVolumes(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) {
+        var workload = EarlierVolumes.Workload.of(step, from.meta()).orElse(null);
+        if (workload == null || !volumes.mayBeNew(workload, from.meta())) {
             return;
         }
-        JsonObject meta = Json.with(new JsonObject(), "ownerReferences", references);
-        meta.addProperty("resourceVersion", Json.resourceVersion(live));
-        try {
-            writer.mergePatch(attempt, desired.target(), Json.with(new JsonObject(), "metadata", meta));
-        } catch (ApiException e) {
-            if (e.conflict() || e.notFound()) {
-                writer.unknown(attempt, desired.target());
-                throw new StaleObservationException(e.status());
+        for (ResourceKey key : workload.secrets()) {
+            var target = new ObjectRef(SECRETS, key);
+            boolean known = !keys.remembered(attempt, target, from).isEmpty();
+            if ((known || !plannedFor(key, plan, from.meta()).stream().allMatch(GeneratedSecret::isRenewable))
+                    && cached(attempt, target)
+                            .or(() -> writer.client().find(SECRETS, key))
+                            .map(live -> Json.text(live, "metadata", "annotations", EarlierVolumes.UNCHECKED)
+                                    .equals(from.meta().uid()))
+                            .orElse(!known)) {
+                volumes.check(attempt, target, workload, from);
             }
-            if (e.code() != 403) {
-                throw e;
-            }
-            // the step itself needs only get and create
-            LOG.warn(
-                    "an owner reference keeps its former version object={} problem=\"{}\"",
-                    desired.target(),
-                    e.status());
         }
     }
 
-    private static List<String> missing(GeneratedSecret secret, JsonObject live) {
-        return secret.keys().stream()
-                .filter(key -> Json.at(live, "data", key) == null)
+    /** The Secret as this plan has left it, or from any cache of whole Secrets; empty if the API server has to be asked. */
+    private Optional<JsonObject> cached(ReconcileAttempt attempt, ObjectRef target) {
+        if (attempt.hasWritten(target)) {
+            return attempt.result(target);
+        }
+        return caches.holding(target.kind()).stream()
+                .filter(cache -> cache.selector().seenAs() == JsonObject.class)
+                .flatMap(cache -> cache.get(target.key()).flatMap(cache::withContent).stream())
+                .findFirst()
+                .map(StoredObject::json);
+    }
+
+    /** What a plan generates under one name, now or when it has finished waiting. */
+    static List<GeneratedSecret> plannedFor(ResourceKey key, List<Step> plan, Meta resource) {
+        return flatten(plan)
+                .filter(Step.Generate.class::isInstance)
+                .map(step -> ((Step.Generate) step).secret())
+                .filter(secret ->
+                        StepTargets.key(secret.template(), SECRETS, resource).equals(key))
                 .toList();
     }
 
-    private JsonObject drawn(GeneratedSecret secret, List<String> keys) {
-        var data = new JsonObject();
-        keys.forEach(key -> data.addProperty(key, Base64.getEncoder().encodeToString(secret.draw(key, random.get()))));
-        return data;
+    private static Stream<Step> flatten(List<Step> steps) {
+        return steps.stream().flatMap(step -> {
+            if (step instanceof Step.Independent group) {
+                return flatten(group.steps());
+            }
+            return step instanceof Step.Waiting group ? flatten(group.steps()) : Stream.of(step);
+        });
+    }
+
+    /** One run of a step. */
+    private final class Generation {
+        private final ReconcileAttempt attempt;
+        private final GeneratedSecret secret;
+        private final List<Step> plan;
+        private final Snapshot<S, T> from;
+        private final ObjectRef target;
+        private final JsonObject template;
+        private final String uid;
+
+        Generation(ReconcileAttempt attempt, GeneratedSecret secret, List<Step> plan, Snapshot<S, T> from) {
+            this.attempt = attempt;
+            this.secret = secret;
+            this.plan = plan;
+            this.from = from;
+            DesiredObject desired = runner.desired(secret.template(), from);
+            this.target = desired.target();
+            this.template = desired.json();
+            this.uid = from.meta().uid();
+            if (secret.isRetained()) {
+                SecretDocument.removeOwner(template, uid);
+            }
+        }
+
+        boolean run() {
+            Set<String> known = keys.remembered(attempt, target, from);
+            boolean settled = secret.isRenewable() || known.containsAll(secret.keys());
+            if (from.meta().deleting() && known.containsAll(secret.keys())) {
+                return false; // done earlier; the garbage collector may have deleted or orphaned the Secret since
+            }
+            // a cache is good enough only to confirm that there is nothing to do
+            JsonObject live = cached(attempt, target)
+                    .filter(cached ->
+                            settled && missing(cached).isEmpty() && goal(cached).equals(cached))
+                    .or(() -> writer.client().find(target.kind(), target.key()))
+                    .orElseGet(JsonObject::new);
+            check(live, known);
+            boolean changed = live.isEmpty() ? create() : update(live);
+            if (Owners.include(template, uid) && users().stream().anyMatch(EarlierVolumes.Workload::leavesClaims)) {
+                warnOnce("it is deleted with its resource, but the claims of its pods stay: add .retained()");
+            }
+            JsonObject result = attempt.result(target).orElse(live);
+            boolean unseen = isWatched(result) ? !Owners.include(result, uid) : isWatched(template);
+            if (unseen || !secret.isRenewable()) {
+                known.addAll(secret.keys());
+                changed |= runner.remember(attempt, keys.memoryOf(target, from), String.join(",", known), from);
+            }
+            return (unseen && show(result)) || changed;
+        }
+
+        private boolean isWatched(JsonObject object) {
+            return observed.stream().anyMatch(selector -> selector.matches(object));
+        }
+
+        private void check(JsonObject live, Set<String> known) {
+            List<String> missing = missing(live);
+            var foreign = Owners.controlledByAnother(target, live, from.meta());
+            // a controller such as that of a SealedSecret supplies values; another resource of this operator does not
+            if (foreign.isPresent()
+                    && (isOurs(live) || hasOwnerOfOurKinds(live) || (known.isEmpty() && !missing.isEmpty()))) {
+                throw foreign.get();
+            }
+            if (Json.at(live, "metadata", "deletionTimestamp") != null) {
+                throw new StepRefusedException(
+                        StepRefusedException.SECRET_TERMINATING,
+                        target + " is being deleted, and waits for the finalizers "
+                                + Json.list(live, "metadata", "finalizers"));
+            }
+            if (!secret.isRenewable() && !Collections.disjoint(missing, known)) {
+                throw new StepRefusedException(
+                        StepRefusedException.SECRET_LOST,
+                        target + (live.isEmpty() ? " has been deleted" : " has lost " + String.join(", ", missing))
+                                + ", and the application may still need the values: restore them, or remove the annotation "
+                                + Remembered.annotation(keys.memoryOf(target, from))
+                                + " from this resource to generate new ones");
+            }
+            if (!missing.isEmpty()
+                    && !live.isEmpty()
+                    && (foreign.isPresent()
+                            || (!isOurs(live)
+                                    && ourEntries(live).isEmpty()
+                                    && Owners.references(live).isEmpty()))) {
+                throw new StepRefusedException(
+                        StepRefusedException.NOT_OWNED,
+                        target + " exists already, and is not the operator's to change: add the keys " + missing);
+            }
+            if (missing.equals(secret.keys()) || !Collections.disjoint(missing, SecretDocument.generatedKeys(live))) {
+                users().forEach(workload -> volumes.check(attempt, target, workload, from));
+            }
+        }
+
+        private boolean create() {
+            JsonObject json = template.deepCopy();
+            draw(json);
+            SecretDocument.mark(json, template, new TreeSet<>(secret.keys()), secret.isSynced());
+            if (!secret.isRenewable() && users().stream().noneMatch(EarlierVolumes.Workload::mountsClaims)) {
+                SecretDocument.put(json, "annotations", EarlierVolumes.UNCHECKED, uid);
+            }
+            return runner.create(attempt, secret.template(), new DesiredObject(target, json, ""), from);
+        }
+
+        /** What the operator's own Secret is to become, apart from the values that have yet to be drawn. */
+        private JsonObject goal(JsonObject live) {
+            JsonObject goal = SecretDocument.update(live, template, secret.isSynced());
+            Set<String> generated = keys.of(attempt, target, live, from);
+            generated.addAll(secret.keys());
+            for (String key : generated) {
+                if (Json.at(live, "data", key) != null && Json.at(goal, "data", key) == null) {
+                    SecretDocument.put(goal, "data", key, Json.text(live, "data", key)); // it was a fixed value once
+                }
+            }
+            if (!from.meta().deleting()) {
+                SecretDocument.addOwners(goal, template);
+            }
+            var applied = ManagedFields.applied(live, writer.applier()).map(ManagedFields::fields);
+            boolean ownerApplied = applied.filter(fields -> Json.at(fields, "f:metadata", "f:ownerReferences") != null)
+                    .isPresent();
+            if (secret.isRetained() || (!Owners.include(template, uid) && !ownerApplied)) {
+                SecretDocument.removeOwner(goal, uid);
+            }
+            // the marks alone are no reason for a patch that the roles may not allow
+            if (!goal.equals(live) || !missing(live).isEmpty() || secret.isSynced() || applied.isPresent()) {
+                SecretDocument.mark(goal, template, generated, secret.isSynced());
+            }
+            return goal;
+        }
+
+        private boolean update(JsonObject live) {
+            JsonObject goal = isOurs(live) ? goal(live) : live.deepCopy();
+            ProtectedKeys.requireKept(target, keys.of(attempt, target, live, from), live, goal);
+            if (isOurs(live) && !SecretDocument.matches(goal, template)) {
+                warnOnce("its labels, annotations or fixed values differ from the plan: add .synced() to update them");
+            }
+            draw(goal);
+            if (goal.equals(live)) {
+                return false;
+            }
+            if (Owners.include(goal, uid) && !Owners.include(live, uid)) {
+                runner.requireOwner(attempt, from, true);
+            }
+            JsonObject patch = Json.diff(live, goal);
+            patch.add(
+                    "metadata",
+                    Json.with(
+                            Json.object(patch, "metadata"),
+                            "resourceVersion",
+                            new JsonPrimitive(Json.resourceVersion(live))));
+            try {
+                writer.mergePatch(attempt, target, patch);
+                return true;
+            } catch (ApiException e) {
+                if (e.conflict() || e.notFound()) {
+                    writer.unknown(attempt, target);
+                    throw new StaleObservationException(e.status());
+                }
+                if (e.code() != 403
+                        || !missing(live).isEmpty()
+                        || secret.isSynced()
+                        || (secret.isRetained() && Owners.include(live, uid))) {
+                    throw e;
+                }
+                warnOnce("its owner reference or its labels are out of date: let the operator patch Secrets");
+                return false;
+            }
+        }
+
+        /** Makes the Secret a part of the next observation, and tells whether that took a write. */
+        private boolean show(JsonObject live) {
+            if (!isWatched(live)) {
+                attempt.repeatAfter(UNWATCHED);
+            }
+            String memory = UnownedSecrets.memoryOf(from.key());
+            var uids = UnownedSecrets.parse(
+                    runner.remembered(attempt, memory, from).orElse(""));
+            if (Json.uid(live).equals(uids.put(target.key(), Json.uid(live)))) {
+                return false;
+            }
+            uids.keySet()
+                    .removeIf(key -> keys.remembered(attempt, new ObjectRef(SECRETS, key), from)
+                            .isEmpty());
+            return runner.remember(attempt, memory, UnownedSecrets.format(uids), from);
+        }
+
+        /** Tells whether the operator has made the Secret, perhaps before a restore. */
+        private boolean isOurs(JsonObject live) {
+            return Owners.include(live, uid)
+                    || !SecretDocument.generatedKeys(live).isEmpty()
+                    || ourEntries(live).stream()
+                            .anyMatch(entry -> secret.keys().stream()
+                                    .allMatch(
+                                            key -> Json.at(ManagedFields.fields(entry), "f:data", "f:" + key) != null));
+        }
+
+        private List<JsonObject> ourEntries(JsonObject live) {
+            return ManagedFields.entries(live).stream()
+                    .filter(entry -> writer.managers().ours(Json.text(entry, "manager")))
+                    .toList();
+        }
+
+        private boolean hasOwnerOfOurKinds(JsonObject live) {
+            return Owners.references(live).stream()
+                    .anyMatch(owner -> writer.managers().kinds().stream().anyMatch(kind -> Owners.isOf(owner, kind)));
+        }
+
+        /** The workloads of the plan whose data may depend on the values. */
+        private List<EarlierVolumes.Workload> users() {
+            return flatten(plan)
+                    .flatMap(step -> EarlierVolumes.Workload.of(step, from.meta()).stream())
+                    .filter(workload ->
+                            !secret.isRenewable() && workload.secrets().contains(target.key()))
+                    .toList();
+        }
+
+        private List<String> missing(JsonObject live) {
+            return secret.keys().stream()
+                    .filter(key -> Json.at(live, "data", key) == null)
+                    .toList();
+        }
+
+        private void draw(JsonObject into) {
+            for (String key : missing(into)) {
+                SecretDocument.put(
+                        into, "data", key, Base64.getEncoder().encodeToString(secret.draw(key, random.get())));
+            }
+        }
+
+        private void warnOnce(String problem) {
+            if (warned.add(problem)) {
+                LOG.warn("a generated Secret needs attention object={} problem=\"{}\"", target, problem);
+            }
+        }
     }
 }

@@ -70,7 +70,7 @@ public final class StepRunner<S, T> {
         this.applier = new Applier(writer, new Owners(primary, writer.managers(), writer.applier(), exists));
         this.targets = new StepTargets(controller, caches);
         this.memory = new Memory(controller.kind(), writer);
-        this.secrets = new SecretGenerator<>(this, writer, scheduler::random);
+        this.secrets = new SecretGenerator<>(controller, this, caches, writer, scheduler::random);
         this.workloads = new WorkloadApplier<>(this, writer, scheduler);
     }
 
@@ -92,7 +92,8 @@ public final class StepRunner<S, T> {
      * @throws StaleObservationException if the cluster has changed since the observation
      * @throws Exception if it failed
      */
-    boolean run(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) throws Exception {
+    boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
+        secrets.checkVolumes(attempt, step, plan, from);
         if (step instanceof Step.Create create) {
             return create(attempt, create.object(), desired(create.object(), from), from);
         }
@@ -101,13 +102,15 @@ public final class StepRunner<S, T> {
         }
         if (step instanceof Step.Apply apply) {
             DesiredObject desired = desired(apply.object(), from);
-            return apply(attempt, apply.object(), desired, live(attempt, desired.target()), from);
+            Optional<JsonObject> live = live(attempt, desired.target());
+            return apply(
+                    attempt, apply.object(), secrets.keys().protect(attempt, desired, live, plan, from), live, from);
         }
         if (step instanceof Step.ApplyWorkload apply) {
             return workloads.apply(attempt, apply, from);
         }
         if (step instanceof Step.Generate generate) {
-            return secrets.generate(attempt, generate.secret(), from);
+            return secrets.generate(attempt, generate.secret(), plan, from);
         }
         if (step instanceof Step.Remember remember) {
             return remember(attempt, remember.key(), remember.value(), from);
@@ -248,6 +251,7 @@ public final class StepRunner<S, T> {
             if (!Json.uid(there).equals(of.uid())) {
                 throw new StaleObservationException(target + " has been replaced by another object");
             }
+            secrets.keys().checkPatch(attempt, target, there, patch, from);
             if (Json.equal(Json.merged(there, patch), there)
                     || writer.noOpWrites().test(target, NoOpWriteCache.Part.PATCHED, guarded, there)) {
                 writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.PATCHED);
@@ -276,12 +280,12 @@ public final class StepRunner<S, T> {
     }
 
     /** A value on the resource. Unlike the observation, it reflects the earlier steps of this plan. */
-    Optional<String> remembered(ReconcileAttempt attempt, String key, Snapshot<S, T> from) {
+    Optional<String> remembered(ReconcileAttempt attempt, String key, Snapshot<?, ?> from) {
         return memory.read(attempt, from).get(key);
     }
 
     /** The key under which the library remembers something about a child. */
-    String keyOf(String topic, ResourceKey child, Snapshot<S, T> from) {
+    String keyOf(String topic, ResourceKey child, Snapshot<?, ?> from) {
         return RememberedValues.of(from.object()).keyOf(topic, child, from.key());
     }
 
@@ -437,7 +441,7 @@ public final class StepRunner<S, T> {
      * @param doubtful whether the child may be the garbage collector's work; then the API server is asked, not only the cache
      * @throws StaleObservationException if the cache is out of date
      */
-    private void requireOwner(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
+    void requireOwner(ReconcileAttempt attempt, Snapshot<S, T> from, boolean doubtful) {
         if (from.meta().deleting()) {
             throw new StepRefusedException(
                     StepRefusedException.DELETING,

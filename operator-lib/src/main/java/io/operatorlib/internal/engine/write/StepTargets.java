@@ -119,7 +119,7 @@ final class StepTargets {
         return new ResourceKey(kind.namespaced() ? implied : "", Objects.requireNonNull(meta.getName()));
     }
 
-    private static Optional<KubernetesObject> object(Step step) {
+    static Optional<KubernetesObject> object(Step step) {
         if (step instanceof Step.Create create) {
             return Optional.of(create.object());
         }

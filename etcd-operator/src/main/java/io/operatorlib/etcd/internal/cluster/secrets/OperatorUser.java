@@ -1,15 +1,14 @@
 package io.operatorlib.etcd.internal.cluster.secrets;
 
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The operator's own user in a cluster with {@code spec.authentication}. Its password is random and never changes, so no edit of a
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 public record OperatorUser(String password) {
     public static final String NAME = "etcd-operator";
 
-    private static final int PASSWORD_BYTES = 24;
+    private static final int PASSWORD_LENGTH = 48;
 
     /** Empty until its Secret exists. */
     public static Optional<OperatorUser> find(Observed<?, ?> seen) {
@@ -28,18 +27,16 @@ public record OperatorUser(String password) {
                 .map(OperatorUser::new);
     }
 
-    /** A Secret with a new password. */
-    public static V1Secret secret(Observed<?, ?> seen) {
-        var random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        var data = new TreeMap<String, byte[]>();
-        data.put("username", NAME.getBytes(StandardCharsets.UTF_8));
-        data.put("password", HexFormat.of().formatHex(random).getBytes(StandardCharsets.UTF_8));
-        return new V1Secret()
+    /** Its Secret. A user may delete it, because the operator can set a new password as {@code root}. */
+    public static GeneratedSecret secret(Observed<?, ?> seen) {
+        var template = new V1Secret()
                 .metadata(seen.ownedMeta(SecretNames.operatorUser(seen.meta())).labels(Labels.of(seen.meta())))
                 .type("kubernetes.io/basic-auth")
                 .immutable(true)
-                .data(data);
+                .putStringDataItem("username", NAME);
+        return GeneratedSecret.of(template)
+                .password("password", PASSWORD_LENGTH)
+                .renewable();
     }
 
     /** A hash of a text that cannot be computed, or used to guess the text, without this user's password. */

@@ -10,8 +10,10 @@ import io.operatorlib.etcd.internal.cluster.spec.ClientServiceSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Gives the Service for clients the settings of the spec. Fields that the spec does not set are left to Kubernetes and to other
@@ -27,8 +29,8 @@ public final class ClientService {
     public static Plan<ClusterStatus> configured(Observed<ClusterSpec, ?> seen, Plan<ClusterStatus> plan) {
         var settings = seen.spec().service();
         String name = Addresses.clientService(seen.meta());
-        var steps = new ArrayList<>(plan.steps());
-        if (settings.equals(ClientServiceSpec.NONE) || !steps.removeIf(step -> applies(step, name))) {
+        var steps = without(plan.steps(), name);
+        if (settings.equals(ClientServiceSpec.NONE) || steps.equals(plan.steps())) {
             return plan;
         }
         if (ClientAccessCheck.serviceProblems(settings).isEmpty()) {
@@ -38,6 +40,15 @@ public final class ClientService {
         }
         return new Plan<>(
                 plan.status(), steps, plan.conditions(), plan.events(), plan.finalizers(), plan.requeueAfter());
+    }
+
+    private static List<Step> without(List<Step> steps, String name) {
+        return steps.stream()
+                .filter(step -> !applies(step, name))
+                .map(step -> step instanceof Step.Independent part
+                        ? new Step.Independent(without(part.steps(), name))
+                        : step)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private static boolean applies(Step step, String name) {

@@ -11,9 +11,6 @@ final class Refusals {
     /** A write that has failed so often in a row is not just in a race. */
     private static final int LASTING = 5;
 
-    /** Failures of reconcilers and of actions have conditions of their own. */
-    private static final Set<String> WRITES = Set.of("Create", "Apply", "Patch", "Delete");
-
     /** The reasons of a race, or of an API server that is away or busy. */
     private static final Set<String> PASSING = Set.of(
             "NoReply",
@@ -31,17 +28,15 @@ final class Refusals {
         if (!(seen.lastOutcome() instanceof Outcome.Failed failed)) {
             return Optional.empty();
         }
-        String[] words = failed.step().split(" ", -1);
-        boolean creates = words.length > 1 && words[0].equals("Create");
         // each attempt draws another name for a new member, so the failures of its objects are never counted up
         boolean lasts = failed.refused()
-                || (WRITES.contains(words[0]) && failed.times() >= LASTING)
-                || (creates && !PASSING.contains(failed.reason()));
+                || (failed.writes() && failed.times() >= LASTING)
+                || (failed.creates() && !PASSING.contains(failed.reason()));
         if (!lasts) {
             return Optional.empty();
         }
         String text = MemberNames.masked(seen.meta().name(), failed.step() + ": " + failed.message());
-        boolean byPolicy = creates && words[1].equals("Pod") && failed.cause() == Outcome.Cause.FORBIDDEN;
+        boolean byPolicy = failed.creates("Pod") && failed.cause() == Outcome.Cause.FORBIDDEN;
         return Optional.of("the API server refuses " + text
                 + (byPolicy
                         ? ". Set what a quota or a policy requires in spec.resources and spec.pod; on OpenShift, set"

@@ -56,6 +56,7 @@ public final class Stage {
     private final Map<ObjectId, Integer> refusals = new TreeMap<>();
     private Duration lastChangeAt = Duration.ZERO;
     private Optional<String> violation = Optional.empty();
+    private String remark = "";
     private Optional<String> impossible = Optional.empty();
 
     /** Begins to watch a cluster in which no simulated time has passed yet. */
@@ -215,6 +216,16 @@ public final class Stage {
                 count < LASTING || reportsProblem(resource, usualConditions),
                 () -> "the API server refused " + count + " writes of " + id + ", and no condition of " + resource
                         + " says so"));
+        if (reportsProblem(resource, usualConditions)) {
+            var unusual = new TreeMap<>(history.conditions(resource));
+            unusual.entrySet().removeAll(usualConditions.entrySet());
+            remark = " (passed only by reporting " + (unusual.isEmpty() ? "a Warning Event" : unusual.toString()) + ")";
+        }
+    }
+
+    /** What the report adds to a run whose resource did not work, but said so; otherwise empty. */
+    public String remark() {
+        return remark;
     }
 
     /** Whether a resource has a condition that differs from the usual ones, or a Warning Event if it has none at all. */

@@ -1,0 +1,299 @@
+package io.operatorlib.enginetests.plans;
+
+import static io.operatorlib.enginetests.plans.ChildCases.CLAIMS;
+import static io.operatorlib.enginetests.plans.ChildCases.SECRETS;
+import static io.operatorlib.enginetests.plans.Workshop.APP;
+import static io.operatorlib.enginetests.plans.Workshop.APPS;
+import static io.operatorlib.enginetests.plans.Workshop.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1EnvFromSource;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretEnvSource;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.Controller;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
+import io.operatorlib.Resources;
+import io.operatorlib.Selection;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.DeleteOptions;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Generated Secrets beside other steps, other owners and earlier volumes. */
+interface SecretCases {
+    Workshop shop();
+
+    private static V1Secret login(Observed<?, ?> seen) {
+        return new V1Secret().metadata(seen.childMeta("login").putLabelsItem("app", "a"));
+    }
+
+    private static GeneratedSecret password(Observed<?, ?> seen) {
+        return GeneratedSecret.of(login(seen)).password("password");
+    }
+
+    /** A plan whose status has the resource version of the observed Secret. */
+    private static Plan<Status> report(Observed<?, ?> seen) {
+        return Plan.of(Status.of(seen.owned(V1Secret.class, "a-login")
+                .map(live -> live.getMetadata().getResourceVersion())
+                .orElse("none")));
+    }
+
+    private void operate(Reconciler<Spec, Status> reconciler) {
+        shop().start(Controller.of(APP)
+                .owns(V1Secret.class)
+                .owns(V1StatefulSet.class)
+                .reconcile(reconciler));
+    }
+
+    private JsonObject stored() {
+        return shop().get(SECRETS, "a-login");
+    }
+
+    private String storedPassword() {
+        return Json.text(stored(), "data", "password");
+    }
+
+    private void awaitOutcome(String start) {
+        shop().await(start, () -> shop().said("a", "Reconciled").startsWith(start));
+    }
+
+    private void awaitObserved() {
+        shop().await(
+                        "the reconciler sees the Secret",
+                        () -> Json.text(shop().get(APPS, "a"), "status", "phase")
+                                .equals(Json.resourceVersion(stored())));
+    }
+
+    @Test
+    default void secretValuesSurviveAppliesPatchesAndPruning() {
+        operate(seen -> switch (text(seen)) {
+            case "generate" -> report(seen).generate(password(seen));
+            case "label" -> report(seen).apply(login(seen));
+            case "overwrite" -> report(seen).apply(login(seen).putStringDataItem("password", "x"));
+            case "text" ->
+                report(seen).patch(seen.owned(V1Secret.class).get(0), Map.of("stringData", Map.of("password", "x")));
+            case "clear" ->
+                report(seen).patch(seen.owned(V1Secret.class).get(0), Collections.singletonMap("data", null));
+            default -> report(seen).prune();
+        });
+        shop().declare("a", "generate");
+        String first = storedPassword();
+        for (String step : List.of("label", "prune", "overwrite", "text", "clear")) {
+            shop().declare("a", step);
+            assertThat(storedPassword()).as(step).isEqualTo(first);
+            awaitOutcome(List.of("label", "prune").contains(step) ? "True" : "False SecretProtected");
+        }
+    }
+
+    @Test
+    default void secretValueThatWasAppliedStaysWhenItBecomesGenerated() {
+        operate(seen -> text(seen).equals("old")
+                ? report(seen).apply(login(seen).putStringDataItem("password", "x"))
+                : report(seen).apply(login(seen)).generate(password(seen)));
+        shop().declare("a", "old");
+        shop().declare("a", "new");
+        awaitOutcome("True");
+        assertThat(storedPassword()).isEqualTo("eA==");
+    }
+
+    @Test
+    default void secretThatAPlanCopiesWithItsAnnotationsFollowsTheOriginal() {
+        operate(seen -> seen.owned(V1Secret.class, "a-login")
+                .map(live -> report(seen)
+                        .apply(new V1Secret()
+                                .metadata(seen.childMeta("copy")
+                                        .annotations(live.getMetadata().getAnnotations()))
+                                .data(live.getData())))
+                .orElse(report(seen))
+                .generate(password(seen)));
+        shop().declare("a", "");
+        awaitObserved();
+        shop().patch(SECRETS, "a-login", "{'data':{'password':'eQ=='}}");
+        awaitObserved();
+        assertThat(Json.text(shop().get(SECRETS, "a-copy"), "data", "password")).isEqualTo("eQ==");
+    }
+
+    private static GeneratedSecret varying(Observed<Spec, Status> seen) {
+        var secret = login(seen).putStringDataItem("user", text(seen)).putStringDataItem(text(seen), "1");
+        secret.getMetadata().putLabelsItem(text(seen), "1");
+        return GeneratedSecret.of(secret).password("password");
+    }
+
+    @Test
+    default void secretGetsNewEntriesOfItsTemplateAndKeepsExistingOnes() {
+        operate(seen -> report(seen).generate(varying(seen)));
+        shop().declare("a", "x");
+        shop().declare("a", "y");
+        assertThat(Json.object(stored(), "metadata", "labels").keySet()).containsOnly("app", "x", "y");
+        assertThat(Json.object(stored(), "data").keySet()).containsOnly("password", "user", "x", "y");
+        assertThat(Json.text(stored(), "data", "user")).isEqualTo("eA==");
+    }
+
+    @Test
+    default void secretThatIsSyncedFollowsItsTemplate() {
+        operate(seen -> report(seen).generate(varying(seen).synced()));
+        shop().declare("a", "x");
+        String first = storedPassword();
+        shop().patch(SECRETS, "a-login", "{'metadata':{'labels':{'mine':'1'}}}");
+        shop().declare("a", "y");
+        assertThat(Json.object(stored(), "metadata", "labels").keySet()).containsOnly("app", "mine", "y");
+        assertThat(Json.object(stored(), "data").keySet()).containsOnly("password", "user", "y");
+        assertThat(Json.text(stored(), "data", "user")).isEqualTo("eQ==");
+        assertThat(storedPassword()).isEqualTo(first);
+    }
+
+    @Test
+    default void secretThatIsRetainedLosesItsOwnerAndServesTheNextResource() {
+        operate(seen -> report(seen)
+                .generate(
+                        text(seen).equals("owned")
+                                ? password(seen)
+                                : password(seen).retained())
+                .apply(login(seen)));
+        shop().declare("a", "owned");
+        String first = storedPassword();
+        shop().declare("a", "retained");
+        assertThat(Json.list(stored(), "metadata", "ownerReferences")).isEmpty();
+        shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
+        shop().declare("a", "retained");
+        awaitObserved();
+        awaitOutcome("True");
+        assertThat(storedPassword()).isEqualTo(first);
+    }
+
+    @Test
+    default void secretFromABackupIsAdopted() {
+        shop().client
+                .create(
+                        SECRETS,
+                        shop().namespace,
+                        Workshop.json("{'metadata':{'name':'a-login'},'data':{'password':'eA=='}}"),
+                        "apps");
+        operate(seen -> report(seen).generate(password(seen)));
+        shop().declare("a", "");
+        awaitObserved();
+        assertThat(Json.list(stored(), "metadata", "ownerReferences")).hasSize(1);
+        assertThat(storedPassword()).isEqualTo("eA==");
+    }
+
+    @Test
+    default void secretOfAnotherControllerIsObservedWithItsChanges() {
+        shop().create(
+                        SECRETS,
+                        "{'metadata':{'name':'a-login','ownerReferences':[{'apiVersion':'example.com/v1','kind':'Vault',"
+                                + "'name':'v','uid':'u','controller':true}]},'data':{'password':'eA=='}}");
+        operate(seen -> report(seen).generate(password(seen)));
+        shop().declare("a", "");
+        awaitObserved();
+        shop().patch(SECRETS, "a-login", "{'data':{'password':'eQ=='}}");
+        awaitObserved();
+        assertThat(shop().writes("/a-login")).isZero();
+    }
+
+    @Test
+    default void secretOfAUserIsObservedWithoutTheSelectedLabel() {
+        shop().create(SECRETS, "{'metadata':{'name':'a-login'},'data':{'password':'eA=='}}");
+        shop().start(Controller.of(APP)
+                .owns(Selection.of(V1Secret.class).withLabel("app", "a"))
+                .reconcile(seen -> report(seen).generate(password(seen))));
+        shop().declare("a", "");
+        awaitObserved();
+        assertThat(shop().writes("/a-login")).isZero();
+    }
+
+    @Test
+    default void secretRotationWaitsForAFinalizer() {
+        operate(seen -> seen.owned(V1Secret.class, "a-login")
+                .filter(any -> !seen.remembered("round").orElse(text(seen)).equals(text(seen)))
+                .map(report(seen)::delete)
+                .orElse(report(seen))
+                .generate(password(seen))
+                .remember("round", text(seen)));
+        shop().declare("a", "1");
+        String first = storedPassword();
+        shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':['example.com/f']}}");
+        shop().declare("a", "2");
+        awaitOutcome("False SecretTerminating");
+        shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':null}}");
+        awaitOutcome("True");
+        assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first);
+    }
+
+    @Test
+    default void secretThatIsRenewableIsGeneratedAgainAfterItsDeletion() {
+        operate(seen -> report(seen).generate(password(seen).renewable()));
+        shop().declare("a", "");
+        String first = storedPassword();
+        shop().client.delete(SECRETS, shop().key("a-login"), DeleteOptions.DEFAULT);
+        awaitObserved();
+        assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first);
+    }
+
+    private void operateBesideAnEarlierClaim() {
+        shop().create(
+                        CLAIMS,
+                        "{'metadata':{'name':'data-a-db-0','labels':{'app':'a'}},"
+                                + "'spec':{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}");
+        operate(seen -> {
+            var container = new V1Container()
+                    .name("db")
+                    .image("db:1")
+                    .addEnvFromItem(new V1EnvFromSource().secretRef(new V1SecretEnvSource().name("a-login")));
+            var set = Resources.statefulSet(
+                    seen.childMeta("db"),
+                    Map.of("app", "a"),
+                    1,
+                    new V1PodTemplateSpec().spec(new V1PodSpec().addContainersItem(container)));
+            set.getSpec()
+                    .addVolumeClaimTemplatesItem(
+                            Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null));
+            return switch (text(seen)) {
+                case "before" -> report(seen).generate(password(seen)).apply(set);
+                case "after" -> report(seen).apply(set).generate(password(seen));
+                default ->
+                    seen.owned(V1Secret.class).isEmpty()
+                            ? report(seen).generate(password(seen))
+                            : report(seen).apply(set);
+            };
+        });
+    }
+
+    @Test
+    default void secretWithNewValuesReachesAnEarlierVolumeOnlyIfAUserAcceptsThat() {
+        operateBesideAnEarlierClaim();
+        for (String order : List.of("before", "after", "alone")) {
+            assertThat(storedPassword()).isEmpty();
+            shop().declare("a", order);
+            awaitOutcome("False SecretLost");
+            assertThat(shop().writes("/a-db")).isZero();
+        }
+        shop().patch(
+                        APPS,
+                        "a",
+                        "{'metadata':{'annotations':{'operatorlib.io/accept-volumes':'"
+                                + Json.uid(shop().get(APPS, "a")) + "'}}}");
+        awaitOutcome("True");
+    }
+
+    @Test
+    default void secretIsGeneratedWithAWarningIfClaimsCannotBeRead() {
+        shop().forbid("persistentvolumeclaims");
+        operateBesideAnEarlierClaim();
+        shop().declare("a", "before");
+        awaitOutcome("True");
+        shop().await("the warning", () -> shop().warnings().toString().contains("VolumesNotChecked"));
+    }
+}

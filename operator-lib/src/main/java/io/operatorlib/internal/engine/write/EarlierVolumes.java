@@ -1,0 +1,262 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1DaemonSetSpec;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1EnvVarSource;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1SecretEnvSource;
+import io.kubernetes.client.openapi.models.V1SecretKeySelector;
+import io.kubernetes.client.openapi.models.V1SecretProjection;
+import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetOrdinals;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
+import io.operatorlib.Meta;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps new random values away from the volumes that an earlier resource of the same name has left.
+ *
+ * <p><b>Flow.</b> Before a Secret is generated, and before a resource first writes a workload that refers to one: find the claims
+ * that the workload mounts → refuse if the operator or a StatefulSet made one of them before the resource existed.
+ *
+ * <p><b>Limits.</b> A claim that a user has supplied may be empty, and the permission to get claims is optional. Both cases
+ * cause a warning instead.
+ */
+final class EarlierVolumes {
+    /** On a Secret that was generated before a plan showed its workloads: the UID of the resource. */
+    static final String UNCHECKED = "operatorlib.io/generated-for";
+    /** On the resource. Its value is the UID, so that a manifest cannot accept the next loss, too. */
+    private static final String ACCEPT = "operatorlib.io/accept-volumes";
+    /** One request for each; a StatefulSet that has left claims has left those of its first pods. */
+    private static final int MOST_ORDINALS = 10;
+
+    private static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EarlierVolumes.class);
+
+    private final Caches caches;
+    private final Writer writer;
+
+    EarlierVolumes(Caches caches, Writer writer) {
+        this.caches = caches;
+        this.writer = writer;
+    }
+
+    /** An object of a plan that runs pods. */
+    record Workload(KubernetesObject object, ResourceKey key, V1PodSpec pod) {
+        static Optional<Workload> of(Step step, Meta resource) {
+            return StepTargets.object(step)
+                    .filter(object -> BuiltInKinds.find(object.getClass()).isPresent())
+                    .flatMap(object -> podOf(object)
+                            .map(pod -> new Workload(
+                                    object,
+                                    StepTargets.key(object, BuiltInKinds.of(object.getClass()), resource),
+                                    pod)));
+        }
+
+        private static Optional<V1PodSpec> podOf(KubernetesObject object) {
+            Optional<V1PodTemplateSpec> template = Optional.empty();
+            if (object instanceof V1Pod pod) {
+                return Optional.ofNullable(pod.getSpec());
+            } else if (object instanceof V1StatefulSet set) {
+                template = Optional.ofNullable(set.getSpec()).map(V1StatefulSetSpec::getTemplate);
+            } else if (object instanceof V1Deployment deployment) {
+                template = Optional.ofNullable(deployment.getSpec()).map(V1DeploymentSpec::getTemplate);
+            } else if (object instanceof V1DaemonSet set) {
+                template = Optional.ofNullable(set.getSpec()).map(V1DaemonSetSpec::getTemplate);
+            } else if (object instanceof V1Job job) {
+                template = Optional.ofNullable(job.getSpec()).map(V1JobSpec::getTemplate);
+            }
+            return template.map(V1PodTemplateSpec::getSpec);
+        }
+
+        /** The Secrets in its variables and volumes. */
+        Set<ResourceKey> secrets() {
+            var names = new ArrayList<Optional<String>>();
+            Stream.concat(each(pod.getInitContainers()), each(pod.getContainers()))
+                    .forEach(container -> {
+                        each(container.getEnvFrom())
+                                .forEach(from -> names.add(
+                                        Optional.ofNullable(from.getSecretRef()).map(V1SecretEnvSource::getName)));
+                        each(container.getEnv())
+                                .forEach(variable -> names.add(Optional.ofNullable(variable.getValueFrom())
+                                        .map(V1EnvVarSource::getSecretKeyRef)
+                                        .map(V1SecretKeySelector::getName)));
+                    });
+            each(pod.getVolumes()).forEach(volume -> {
+                names.add(Optional.ofNullable(volume.getSecret()).map(V1SecretVolumeSource::getSecretName));
+                Optional.ofNullable(volume.getProjected()).stream()
+                        .flatMap(projected -> each(projected.getSources()))
+                        .forEach(source -> names.add(
+                                Optional.ofNullable(source.getSecret()).map(V1SecretProjection::getName)));
+            });
+            return names.stream()
+                    .flatMap(Optional::stream)
+                    .map(name -> new ResourceKey(key.namespace(), name))
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+
+        boolean mountsClaims() {
+            return !namedClaims().isEmpty() || !templateClaims().isEmpty();
+        }
+
+        List<String> namedClaims() {
+            return each(pod.getVolumes())
+                    .flatMap(volume -> Optional.ofNullable(volume.getPersistentVolumeClaim())
+                            .map(V1PersistentVolumeClaimVolumeSource::getClaimName)
+                            .stream())
+                    .toList();
+        }
+
+        List<String> templateClaims() {
+            V1StatefulSetSpec spec = statefulSpec();
+            int first = Optional.ofNullable(spec.getOrdinals())
+                    .map(V1StatefulSetOrdinals::getStart)
+                    .orElse(0);
+            int count = Math.min(MOST_ORDINALS, Math.max(1, Objects.requireNonNullElse(spec.getReplicas(), 1)));
+            return each(spec.getVolumeClaimTemplates())
+                    .flatMap(claim -> Optional.ofNullable(claim.getMetadata()).map(V1ObjectMeta::getName).stream())
+                    .flatMap(name ->
+                            IntStream.range(first, first + count).mapToObj(i -> name + "-" + key.name() + "-" + i))
+                    .toList();
+        }
+
+        /** Tells whether it is a StatefulSet whose claims outlive it. */
+        boolean leavesClaims() {
+            return !templateClaims().isEmpty()
+                    && Optional.ofNullable(statefulSpec().getPersistentVolumeClaimRetentionPolicy())
+                            .filter(policy -> "Delete".equals(policy.getWhenDeleted()))
+                            .isEmpty();
+        }
+
+        /** The StatefulSet controller puts the labels of the selector on the claims that it creates. */
+        private boolean hasLabelled(JsonObject claim) {
+            return Optional.ofNullable(statefulSpec().getSelector())
+                    .map(V1LabelSelector::getMatchLabels)
+                    .orElse(Map.of())
+                    .keySet()
+                    .stream()
+                    .allMatch(Json.object(claim, "metadata", "labels")::has);
+        }
+
+        private V1StatefulSetSpec statefulSpec() {
+            return object instanceof V1StatefulSet set && set.getSpec() != null
+                    ? set.getSpec()
+                    : new V1StatefulSetSpec();
+        }
+
+        private static <E> Stream<E> each(@Nullable List<E> list) {
+            return list == null ? Stream.empty() : list.stream();
+        }
+    }
+
+    /** Tells whether a workload mounts claims, and the caches do not show it as a child yet. It sends no request. */
+    boolean mayBeNew(Workload workload, Meta resource) {
+        return workload.mountsClaims()
+                && caches.holding(kindOf(workload)).stream()
+                        .flatMap(cache -> cache.get(workload.key()).stream())
+                        .noneMatch(cached -> cached.owners().contains(resource.uid()));
+    }
+
+    private static KindRef kindOf(Workload workload) {
+        return BuiltInKinds.of(workload.object().getClass());
+    }
+
+    /** Throws {@link StepRefusedException} if the workload would start with new values of the Secret on an earlier volume. */
+    void check(ReconcileAttempt attempt, ObjectRef secret, Workload workload, Snapshot<?, ?> from) {
+        Meta resource = from.meta();
+        if (!mayBeNew(workload, resource)
+                || Json.text(from.object(), "metadata", "annotations", ACCEPT).equals(resource.uid())) {
+            return;
+        }
+        try {
+            if (writer.client()
+                    .find(kindOf(workload), workload.key())
+                    .filter(live -> Owners.include(live, resource.uid()))
+                    .isEmpty()) {
+                workload.templateClaims().forEach(name -> checkClaim(attempt, secret, workload, name, from));
+                workload.namedClaims().forEach(name -> checkClaim(attempt, secret, workload, name, from));
+            }
+        } catch (ApiException e) {
+            if (e.code() != 403) {
+                throw e;
+            }
+            warn(
+                    attempt,
+                    secret,
+                    "the operator may not check whether " + workload.key().name() + " has earlier volumes");
+        }
+    }
+
+    private void checkClaim(
+            ReconcileAttempt attempt, ObjectRef secret, Workload workload, String name, Snapshot<?, ?> from) {
+        JsonObject claim = writer.client()
+                .find(CLAIMS, new ResourceKey(workload.key().namespace(), name))
+                .orElse(null);
+        if (claim == null) {
+            return;
+        }
+        int order = Json.text(claim, "metadata", "creationTimestamp")
+                .compareTo(Json.text(from.object(), "metadata", "creationTimestamp"));
+        // timestamps have whole seconds. Within one, a plan can have written a claim, but its StatefulSet has not
+        boolean ofSet = workload.templateClaims().contains(name) && workload.hasLabelled(claim);
+        if (order > 0 || (order == 0 && !ofSet)) {
+            return;
+        }
+        if (ofSet
+                || ManagedFields.entries(claim).stream()
+                        .anyMatch(entry -> writer.managers().ours(Json.text(entry, "manager")))) {
+            throw new StepRefusedException(
+                    StepRefusedException.SECRET_LOST,
+                    "the PersistentVolumeClaim " + name
+                            + " is older than this resource, and its data may need the former values of "
+                            + secret
+                            + ": restore that Secret, delete the claim, or accept new values by annotating this resource with "
+                            + ACCEPT + "=" + from.meta().uid());
+        }
+        warn(attempt, secret, "the PersistentVolumeClaim " + name + " is older than this resource");
+    }
+
+    private static void warn(ReconcileAttempt attempt, ObjectRef secret, String doubt) {
+        LOG.warn("new values may not match existing data object={} problem=\"{}\"", secret, doubt);
+        attempt.warn(
+                "VolumesNotChecked",
+                secret + " has new values, and " + doubt + ". If existing data needs the former values, restore them");
+    }
+}

@@ -1,0 +1,121 @@
+package io.operatorlib.internal.engine.write;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.observe.UnownedSecrets;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps applies, patches and pruning from destroying a generated value. A key is protected if the resource remembers it or the
+ * Secret records it, so also after a release has dropped the {@code generate} step.
+ */
+final class ProtectedKeys {
+    /** Other names are left to the API server to refuse. */
+    private static final Pattern NAME = Pattern.compile("[-.a-z0-9]+");
+
+    private final StepRunner<?, ?> runner;
+    private final Writer writer;
+
+    ProtectedKeys(StepRunner<?, ?> runner, Writer writer) {
+        this.runner = runner;
+        this.writer = writer;
+    }
+
+    String memoryOf(ObjectRef secret, Snapshot<?, ?> from) {
+        return runner.keyOf("secret", secret.key(), from);
+    }
+
+    /** The keys that the resource has generated or accepted, whether or not they still exist. */
+    Set<String> remembered(ReconcileAttempt attempt, ObjectRef secret, Snapshot<?, ?> from) {
+        return NAME.matcher(secret.key().name()).matches()
+                ? SecretDocument.split(
+                        runner.remembered(attempt, memoryOf(secret, from), from).orElse(""))
+                : new TreeSet<>();
+    }
+
+    /** The protected keys that an object has. */
+    Set<String> of(ReconcileAttempt attempt, ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
+        var keys = new TreeSet<String>();
+        if (UnownedSecrets.isSecret(target.kind())) {
+            keys.addAll(remembered(attempt, target, from));
+            keys.addAll(SecretDocument.generatedKeys(live));
+            keys.retainAll(Json.object(live, "data").keySet());
+        }
+        return keys;
+    }
+
+    /** The object to apply so that no generated value is removed, and no retained Secret gets its owner back. */
+    DesiredObject protect(
+            ReconcileAttempt attempt,
+            DesiredObject desired,
+            Optional<JsonObject> found,
+            List<Step> plan,
+            Snapshot<?, ?> from) {
+        ObjectRef target = desired.target();
+        if (!UnownedSecrets.isSecret(target.kind())) {
+            return desired;
+        }
+        JsonObject live = found.orElseGet(JsonObject::new);
+        Set<String> keys = of(attempt, target, live, from);
+        for (GeneratedSecret secret : SecretGenerator.plannedFor(target.key(), plan, from.meta())) {
+            secret.keys().stream().filter(Json.object(live, "data")::has).forEach(keys::add);
+            if (secret.isRetained()) {
+                SecretDocument.removeOwner(desired.json(), from.meta().uid());
+            }
+        }
+        requireKept(target, keys, live, Json.merged(live, desired.json()));
+        keys.stream()
+                .filter(key -> isApplied(live, key))
+                .forEach(key -> SecretDocument.put(desired.json(), "data", key, Json.text(live, "data", key)));
+        return Collections.disjoint(keys, Json.object(desired.json(), "data").keySet())
+                ? desired
+                : desired.onlyFor(live);
+    }
+
+    /** Tells whether an apply without this key could remove it. */
+    private boolean isApplied(JsonObject live, String key) {
+        return ManagedFields.entries(live).stream()
+                .filter(entry -> writer.replaced().contains(Json.text(entry, "manager"))
+                        || (writer.managers().ours(Json.text(entry, "manager"))
+                                && Json.text(entry, "operation").equals("Apply")))
+                .map(ManagedFields::fields)
+                .anyMatch(fields -> Json.at(fields, "f:data", "f:" + key) != null
+                        || Json.at(fields, "f:stringData", "f:" + key) != null);
+    }
+
+    /** Refuses a merge patch that would change or remove a generated value. */
+    void checkPatch(
+            ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject patch, Snapshot<?, ?> from) {
+        Set<String> keys = of(attempt, target, live, from);
+        if (!keys.isEmpty()) {
+            JsonObject after = Json.merged(live, patch).getAsJsonObject().deepCopy();
+            DesiredObject.moveStringData(after);
+            requireKept(target, keys, live, after);
+        }
+    }
+
+    static void requireKept(ObjectRef target, Set<String> keys, JsonObject before, JsonElement after) {
+        List<String> changed = keys.stream()
+                .filter(key -> !Json.equal(Json.at(before, "data", key), Json.at(after, "data", key)))
+                .toList();
+        if (!changed.isEmpty()) {
+            throw new StepRefusedException(
+                    StepRefusedException.SECRET_PROTECTED,
+                    "the step would destroy the generated values " + changed + " of " + target
+                            + ": leave out these keys, or delete the Secret in an earlier step");
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package io.operatorlib.docs.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.Checkout;
+import testsupport.Programs;
+import testsupport.Releases;
+
+/**
+ * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its
+ * controller manager. The test reports the status of pods in place of a kubelet.
+ */
+class ExamplesUpgradeIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final KindRef PORTALS = KindRef.assumed("portal.example.com/v1", "Portal");
+    private static final KindRef TENANTS = KindRef.assumed("portal.example.com/v1", "PortalTenant");
+    private static final KindRef WIKIS = KindRef.assumed("example.com/v1", "Wiki");
+    private static final KindRef PODS = KindRef.assumed("v1", "Pod");
+    private static final KindRef JOBS = KindRef.assumed("batch/v1", "Job");
+    private static final List<KindRef> RESOURCES = List.of(PORTALS, TENANTS, WIKIS);
+    private static final List<String> VERDICTS = List.of("Ready", "Reconciled");
+
+    @TempDir
+    Path folder;
+
+    private final Scheduler scheduler = new RealScheduler();
+    private final List<Process> processes = new ArrayList<>();
+    /** The name of every pod that has run, by its UID. No Job can finish unnoticed. */
+    private final Map<String, String> started = new TreeMap<>();
+
+    private KubeApiServerProcess server;
+    private KubeClient client;
+    private String webhook;
+
+    @BeforeEach
+    void startCluster() throws Exception {
+        server = new KubeApiServerProcess(Programs.kubernetes());
+        client = new KubeClient(server.api());
+        Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
+        client.create(KindRef.assumed("v1", "Namespace"), "", Json.parse("{\"metadata\":{\"name\":\"shop\"}}"), "user");
+        start(
+                "controllers.log",
+                Programs.kubernetes().resolve("kube-controller-manager").toString(),
+                "--kubeconfig=kubeconfig",
+                "--controllers=garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished",
+                "--leader-elect=false",
+                "--secure-port=0");
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            webhook = "https://127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    @Test
+    void noPodRestartsNoJobRunsAgainAndNoPasswordChanges() throws Exception {
+        String released = classPathOf(Releases.named("f42bc985").checkout());
+        Process operators = startOperators(released);
+        declare(PORTALS, "portal", "{'instances':2}");
+        declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");
+        declare(WIKIS, "wiki", "{'metrics':true}");
+        awaitReady();
+        // the wiki's Job stays, and the tenant's is deleted: only what is remembered prevents a second import
+        await(() -> assertThat(list(JOBS)).hasSize(1));
+        await(() -> assertThat(list(PODS)).hasSize(5));
+        Map<String, String> before = state();
+        assertThat(started).hasSize(6);
+        assertThat(before).containsKeys("Secret shop/portal-admin", "Secret shop/wiki-login");
+
+        for (String classPath : List.of(System.getProperty("java.class.path"), released)) {
+            operators.destroyForcibly().waitFor();
+            resetVerdicts();
+            operators = startOperators(classPath);
+            awaitReady();
+            // the second reconcile observes what the first one has migrated
+            resetVerdicts();
+            awaitReady();
+
+            assertThat(state())
+                    .as(classPath.equals(released) ? "rolled back" : "upgraded")
+                    .isEqualTo(before);
+        }
+    }
+
+    /** The examples and the library of a release, and of today's classes only those of the tests. */
+    private static String classPathOf(Path checkout) throws IOException {
+        String entries = "docs/target/classes:"
+                + Files.readString(checkout.resolve("docs/target/test-class-path"))
+                        .strip();
+        return Stream.concat(
+                        Stream.of(entries.split(":")).map(checkout::resolve),
+                        Stream.of(Checkout.file("docs/target/test-classes")))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private Process startOperators(String classPath) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return start(
+                "operators.log",
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                BothExamples.class.getName(),
+                "kubeconfig",
+                webhook);
+    }
+
+    private Process start(String log, String... command) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(log).toFile())
+                .start();
+        processes.add(process);
+        return process;
+    }
+
+    private void declare(KindRef kind, String name, String spec) throws Exception {
+        JsonObject object = json("{'metadata':{'name':'" + name + "'},'spec':" + spec + "}");
+        await(() -> client.apply(kind, new ResourceKey("shop", name), object, "user", true));
+    }
+
+    /** Makes the next reconcile visible, and asks for it. */
+    private void resetVerdicts() throws Exception {
+        for (KindRef kind : RESOURCES) {
+            await(() -> list(kind).forEach(resource -> {
+                verdicts(resource).forEach(condition -> condition.addProperty("status", "Unknown"));
+                client.mergePatch(kind, Json.key(resource), "status", resource, "user");
+                String label = "{'metadata':{'labels':{'reset':'" + Json.resourceVersion(resource) + "'}}}";
+                client.mergePatch(kind, Json.key(resource), json(label), "user");
+            }));
+        }
+    }
+
+    private static Stream<JsonObject> verdicts(JsonObject resource) {
+        return Json.objects(resource, "status", "conditions").stream()
+                .filter(condition -> VERDICTS.contains(Json.text(condition, "type")));
+    }
+
+    private void awaitReady() throws Exception {
+        await(() -> assertThat(
+                        RESOURCES.stream().flatMap(kind -> list(kind).stream()).flatMap(ExamplesUpgradeIT::verdicts))
+                .hasSize(RESOURCES.size() * VERDICTS.size())
+                .allMatch(condition -> Json.text(condition, "status").equals("True")));
+    }
+
+    /** All that must stay. The specs would show a restart that has yet to begin. */
+    private Map<String, String> state() {
+        var state = new TreeMap<>(started);
+        var kinds = new ArrayList<>(List.of(PODS, JOBS));
+        List.of("Secret", "Service", "PersistentVolumeClaim").forEach(kind -> kinds.add(KindRef.assumed("v1", kind)));
+        List.of("StatefulSet", "Deployment").forEach(kind -> kinds.add(KindRef.assumed("apps/v1", kind)));
+        for (KindRef kind : kinds) {
+            list(kind)
+                    .forEach(object -> state.put(
+                            kind.kind() + " " + Json.key(object),
+                            Json.uid(object)
+                                    + Json.text(object, "metadata", "deletionTimestamp")
+                                    + Json.object(object, "spec")
+                                    + Json.object(object, "data")));
+        }
+        return state;
+    }
+
+    private List<JsonObject> list(KindRef kind) {
+        var all = new ArrayList<JsonObject>();
+        client.list(ListQuery.all(kind).in("shop"), all::add);
+        return all;
+    }
+
+    private void runPods() {
+        for (JsonObject pod : list(PODS)) {
+            if (Json.text(pod, "status", "phase").equals("Pending")) {
+                started.put(Json.uid(pod), Json.key(pod).name());
+                String status = Json.text(pod, "spec", "restartPolicy").equals("Never")
+                        ? "{'phase':'Succeeded'}"
+                        : "{'phase':'Running','conditions':[{'type':'Ready','status':'True'}]}";
+                client.mergePatch(PODS, Json.key(pod), "status", json("{'status':" + status + "}"), "kubelet");
+            }
+        }
+    }
+
+    private static JsonObject json(String text) {
+        return Json.parse(text.replace('\'', '"'));
+    }
+
+    private void await(Runnable assertion) throws IOException, InterruptedException {
+        long end = scheduler.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                runPods();
+                assertion.run();
+                return;
+            } catch (AssertionError | RuntimeException e) {
+                if (scheduler.nanoTime() - end > 0) {
+                    throw new AssertionError(e + "\n" + Files.readString(folder.resolve("operators.log")), e);
+                }
+                scheduler.sleep(Duration.ofMillis(200));
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The examples of the manual, across releases of the library. */
+package io.operatorlib.docs.upgrade;

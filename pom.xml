@@ -591,6 +591,7 @@
                 <systemPropertyVariables>
                   <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
                   <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>
+                  <operatorlib.programs.real>50</operatorlib.programs.real>
                   <operatorlib.conversion.list>5000</operatorlib.conversion.list>
                   <operatorlib.episodes>200</operatorlib.episodes>
                   <operatorlib.recoveries>50</operatorlib.recoveries>
@@ -607,6 +608,7 @@
                   <operatorlib.samples.large>true</operatorlib.samples.large>
                   <operatorlib.crd.migrated>5000</operatorlib.crd.migrated>
                   <operatorlib.crd.races>3000</operatorlib.crd.races>
+                  <operatorlib.programs>1000</operatorlib.programs>
                   <operatorlib.crd.shapes>1000</operatorlib.crd.shapes>
                   <operatorlib.elector.seeds>10000</operatorlib.elector.seeds>
                   <operatorlib.seeds.engine>10000</operatorlib.seeds.engine>

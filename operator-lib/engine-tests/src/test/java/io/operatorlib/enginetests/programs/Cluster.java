@@ -1,0 +1,151 @@
+package io.operatorlib.enginetests.programs;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiRequest.Method;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The objects of one run, through plain requests. JSON in its arguments may have single quotes. */
+final class Cluster {
+    private final KubeApi api;
+    private final Situation now;
+    /** The API of each kind. Resources come first, so that no child in a listing is older than their status. */
+    private final Map<String, String> kinds = new LinkedHashMap<>();
+
+    Cluster(KubeApi api, Situation now) {
+        this.api = api;
+        this.now = now;
+        kinds.put("apps", "/apis/" + now.group() + "/v1");
+        kinds.put("clusterrolebindings", "/apis/rbac.authorization.k8s.io/v1");
+        kinds.put("jobs", "/apis/batch/v1");
+        List.of("statefulsets", "deployments").forEach(plural -> kinds.put(plural, "/apis/apps/v1"));
+        List.of("pods", "persistentvolumeclaims", "secrets", "configmaps")
+                .forEach(plural -> kinds.put(plural, "/api/v1"));
+    }
+
+    String collection(String plural, String namespace) {
+        return kinds.get(plural) + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + plural;
+    }
+
+    List<Item> list() {
+        var all = new ArrayList<Item>();
+        for (String plural : kinds.keySet()) {
+            var request = ApiRequest.of(Method.GET, collection(plural, "")).with("labelSelector", "run=" + now.id);
+            for (JsonElement json :
+                    send(request).map(list -> list.getAsJsonArray("items")).orElseGet(JsonArray::new)) {
+                String namespace = new Item(plural, "", json.getAsJsonObject()).at("metadata.namespace");
+                all.add(new Item(plural, collection(plural, namespace), json.getAsJsonObject()));
+            }
+        }
+        return all;
+    }
+
+    JsonObject create(String collection, String json) {
+        return write(Method.POST, collection, "application/json", json).orElseThrow();
+    }
+
+    void patch(String path, String json) {
+        write(Method.PATCH, path, "application/merge-patch+json", json);
+    }
+
+    /** Tells whether the object was still in the listed version. */
+    boolean replace(Item item, String manifest) {
+        JsonObject json = JsonParser.parseString(manifest).getAsJsonObject();
+        json.getAsJsonObject("metadata").addProperty("resourceVersion", item.at("metadata.resourceVersion"));
+        return write(Method.PUT, item.path(), "application/json", json.toString())
+                .isPresent();
+    }
+
+    void delete(Item item) {
+        send(ApiRequest.of(Method.DELETE, item.path()).with("propagationPolicy", "Background"));
+    }
+
+    /** Creates a saved object as Velero does, without owners and status and with its field managers, and returns its UID. */
+    String restore(Item saved, String site) {
+        // the program's own mentions of the site move with it, and those of the library do not
+        String text = saved.json().toString().replace("\"site\":\"" + saved.site(), "\"site\":\"" + site);
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        json.getAsJsonObject("metadata").keySet().retainAll(List.of("name", "labels", "annotations", "finalizers"));
+        json.remove("status");
+        String collection = saved.collection().replace(saved.site(), site);
+        var made = new Item(saved.plural(), collection, create(collection, json.toString()));
+        patch(made.path(), "{'metadata':{'managedFields':" + saved.at("metadata.managedFields") + "}}");
+        return made.uid();
+    }
+
+    /** Reports a pending pod as ready or succeeded, in place of a kubelet. */
+    void run(Item pod) {
+        patch(
+                pod.path() + "/status",
+                pod.at("spec.restartPolicy").equals("Never")
+                        ? "{'status':{'phase':'Succeeded'}}"
+                        : "{'status':{'phase':'Running','conditions':[{'type':'Ready','status':'True',"
+                                + "'lastTransitionTime':'2020-01-01T00:00:00Z'}]}}");
+    }
+
+    private Optional<JsonObject> write(Method method, String path, String type, String json) {
+        return send(ApiRequest.of(method, path)
+                .with("fieldManager", "user")
+                .withBody(type, JsonParser.parseString(json).toString()));
+    }
+
+    /** The reply; empty if the object is gone or has changed. */
+    private Optional<JsonObject> send(ApiRequest request) {
+        try (ApiResponse reply = api.send(request)) {
+            if (reply.status() == 404 || reply.status() == 409) {
+                return Optional.empty();
+            }
+            if (!reply.ok()) {
+                throw new IllegalStateException(request + ": " + reply.text());
+            }
+            return Optional.of(JsonParser.parseString(reply.text()).getAsJsonObject());
+        }
+    }
+
+    /** The operator's connection, with the faults of the situation. */
+    KubeApi connect() {
+        return new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                return refuses(request) ? ApiResponse.of(403, "{}") : api.send(request);
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return refuses(request) ? new RefusedWatch(403, "{}") : api.watch(request);
+            }
+        };
+    }
+
+    private boolean refuses(ApiRequest request) {
+        String path = request.path();
+        if (now.forbidding && path.contains(now.namespace("routes"))) {
+            return true;
+        }
+        boolean creates = request.method() == Method.POST && !path.endsWith("/events");
+        return request.method().mutating()
+                && (now.refuses(creates ? request.body() : path)
+                        || (now.refusingMetadata && path.endsWith("/apps/app")));
+    }
+
+    private record RefusedWatch(int status, String refusal) implements ApiWatch {
+        @Override
+        public Next next(Duration atMost) {
+            return new Ended();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,76 @@
+package io.operatorlib.enginetests.programs;
+
+import io.operatorlib.enginetests.programs.Program.Move;
+import io.operatorlib.enginetests.programs.Program.Option;
+import io.operatorlib.enginetests.programs.Program.Part;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** What the user has declared and what the external system has seen, in one run of a program. */
+final class Situation {
+    record Spec(int version, boolean extras, boolean open) {
+        static final Spec FIRST = new Spec(1, true, true);
+    }
+
+    /** An action that has succeeded, or a pod of a Job. */
+    record Run(String site, String part, String input) {}
+
+    final Program program;
+    /** Begins the names of the namespaces and of the API group, so that runs can share a cluster. */
+    final String id;
+
+    final List<Run> runs = new CopyOnWriteArrayList<>();
+    Spec spec = Spec.FIRST;
+    int release = 1;
+    int starts;
+    boolean reordered;
+    boolean secondController;
+    volatile boolean refusing;
+    volatile boolean refusingMetadata;
+    volatile boolean forbidding;
+
+    Situation(Program program, String id) {
+        this.program = program;
+        this.id = id;
+        this.secondController = !program.history().contains(Move.ADD_CONTROLLER);
+    }
+
+    String group() {
+        return id + ".example.com";
+    }
+
+    String namespace(String suffix) {
+        return id + "-" + suffix;
+    }
+
+    /** The parts by their names, in order. */
+    Map<String, Part> parts() {
+        var named = new LinkedHashMap<String, Part>();
+        program.parts().forEach(part -> named.put("part" + named.size(), part));
+        return named;
+    }
+
+    /** The controllers of the present release, in the order of their registration. */
+    List<Integer> controllers() {
+        if (!secondController || program.parts().stream().noneMatch(part -> part.controller() == 1)) {
+            return List.of(0);
+        }
+        return reordered ? List.of(1, 0) : List.of(0, 1);
+    }
+
+    /** Tells whether a write or an action fails that has this text in its name. */
+    boolean refuses(String text) {
+        return refusing
+                && parts().entrySet().stream()
+                        .anyMatch(part -> part.getValue().is(Option.REFUSABLE) && text.contains(part.getKey()));
+    }
+
+    List<String> inputs(String site, String part) {
+        return runs.stream()
+                .filter(run -> run.site().equals(site) && run.part().equals(part))
+                .map(Run::input)
+                .toList();
+    }
+}

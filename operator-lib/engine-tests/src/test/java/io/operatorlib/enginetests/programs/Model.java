@@ -4,8 +4,8 @@ import io.operatorlib.enginetests.programs.Program.Feature;
 import io.operatorlib.enginetests.programs.Program.Option;
 import io.operatorlib.enginetests.programs.Program.Part;
 import io.operatorlib.enginetests.programs.Program.Trait;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +35,7 @@ final class Model {
     private record Once(String input, int runs) {}
 
     String site;
+boolean secretsLost;
     private final Situation now;
     private final Map<String, Part> parts;
     // all by the name of a part
@@ -150,7 +151,8 @@ final class Model {
             return;
         }
         require(stays(claims, name, claim), "a claim is lost", name);
-        require(stays(passwords, name, value(name, "secrets", "data.password")), "a generated value is lost", name);
+        String password = value(name, "secrets", "data.password");
+require((secretsLost && password.isEmpty()) || stays(passwords, name, password), "a generated value is lost", name);
     }
 
     private static boolean stays(Map<String, String> known, String name, String value) {
@@ -190,7 +192,7 @@ final class Model {
                 .toList();
     }
 
-    private boolean succeeds() {
+    boolean succeeds() {
         return reconciled().equals(List.of("True"))
                 && now.controllers().stream().allMatch(number -> reports("Controller" + number));
     }
@@ -238,7 +240,7 @@ final class Model {
         if (resource().isEmpty()) {
             return Optional.empty();
         }
-        boolean faults = now.refusing || now.refusingMetadata || now.forbidding;
+        boolean faults = now.hasFaults() || secretsLost;
         boolean stopped = reconciled().contains("False");
         if (resource().orElseThrow().deleting()) {
             boolean waits = !now.spec.open() && parts.values().stream().anyMatch(part -> part.is(Option.WHEN_OPEN));
@@ -253,10 +255,12 @@ final class Model {
     /** The only reasons, besides injected faults, for which a resource may stay at {@code Reconciled=False}. */
     private boolean needsUser(String name) {
         Part part = parts.get(name);
-        return wanted(part)
-                && switch (part.feature()) {
+        if (isLeftOver(name, part) && !waiting(part.controller()).isEmpty()) {
+return true; // what waits may be its replacement
+}
+return wanted(part) && switch (part.feature()) {
                     case DATABASE -> hasOtherSize(name, part);
-                    case REMOTE -> now.program.is(Trait.CLUSTER_SCOPED) && now.program.is(Trait.REMOTE_UNWATCHED);
+                    
                     case BINDING ->
                         cluster.stream()
                                 .anyMatch(item ->
@@ -272,36 +276,37 @@ final class Model {
                 .anyMatch(map -> map.at("metadata.ownerReferences.uid").isEmpty());
     }
 
-    private Optional<String> difference() {
-        var waiting = new HashSet<Integer>();
-        for (String name : parts.keySet()) {
-            Part part = parts.get(name);
-            if (!wanted(part)) {
-                continue;
-            }
-            if ((part.is(Option.WHEN_OPEN) && !now.spec.open())
-                    || (part.is(Option.WHEN_READY) && waiting.contains(part.controller()))
-                    || hasOtherSize(name, part)) {
-                waiting.add(part.controller());
-            } else if (!has(name, part) || (takesTime(part) && !reports(name))) {
-                return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
-            }
-        }
-        return parts.entrySet().stream()
-                .filter(part ->
-                        !waiting.contains(part.getValue().controller()) && isLeftOver(part.getKey(), part.getValue()))
-                .findFirst()
-                .map(part -> "Reconciled=True, and a child is left over ("
-                        + part.getValue().feature() + ")");
-    }
+    /** The wanted parts of a controller that cannot be done with the present spec. */
+private List<String> waiting(int controller) {
+var names = new ArrayList<String>();
+parts.forEach((name, part) -> {
+boolean waits = (part.is(Option.WHEN_OPEN) && !now.spec.open()) || (part.is(Option.WHEN_READY) && !names.isEmpty()) || hasOtherSize(name, part);
+if (waits && wanted(part) && part.controller() == controller) { names.add(name); }
+});
+return names;
+}
 
-    private boolean isLeftOver(String name, Part part) {
+private Optional<String> difference() {
+for (String name : parts.keySet()) {
+Part part = parts.get(name);
+boolean missing = !has(name, part) || (secretsLost && passwords.containsKey(name)) || (takesTime(part) && !reports(name));
+if (missing && wanted(part) && !waiting(part.controller()).contains(name)) {
+return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
+}
+if (isLeftOver(name, part)) {
+return Optional.of("Reconciled=True, and a child is left over (" + part.feature() + ")");
+}
+}
+return Optional.empty();
+}
+
+private boolean isLeftOver(String name, Part part) {
         boolean removed = switch (part.feature()) {
             case CREATED -> !isOrphan(name);
             case BINDING -> false;
             default -> now.program.is(Trait.PRUNES);
         };
-        return removed && find(name, plural(part)).count() > (wanted(part) ? 1 : 0);
+        return removed && find(name, plural(part)).anyMatch(child -> !wanted(part) || (part.feature() == Feature.RENAMED && !child.path().endsWith("-" + now.spec.version())));
     }
 
     /** Called when nothing is pending. */

@@ -15,8 +15,13 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         PRUNES,
         POLLS,
         CLUSTER_SCOPED,
-        REMOTE_UNWATCHED
-    }
+        REMOTE_UNWATCHED,
+/** The controllers have names. */
+NAMED,
+/** They get names with the second release. */
+NAMED_LATER,
+/** Only a step releases a finalizer. */
+EXPLICIT_REMOVAL }
 
     /** What a part of a reconciler does. */
     enum Feature {
@@ -83,6 +88,8 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         RESTORE,
         RESTORE_ELSEWHERE,
         DELETE_FINISHED_JOBS,
+/** Deletes the Secrets by mistake, and restores them when the operator has noticed. */
+LOSE_SECRETS,
         DELETE,
         CREATE,
         /** Creates a resource of the same name in another namespace. */
@@ -138,7 +145,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
                 .filter(trait -> random.nextInt(10)
                         < switch (trait) {
                             case PRUNES -> 9;
-                            case CLUSTER_SCOPED -> 2;
+                            case CLUSTER_SCOPED, NAMED -> 3;
                             default -> 5;
                         })
                 .toList();

@@ -26,6 +26,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
@@ -85,11 +86,10 @@ final class ProgramOperator {
         for (int number : now.controllers()) {
             operator = operator.controller(controller(number));
         }
-        return operator.namespaces(watched.stream().map(now::namespace).toList())
+        var options = ControllerOptions.of(kind).retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3)).plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete");
+return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()
-                .options(ControllerOptions.of(kind)
-                        .retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3))
-                        .plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete"));
+                .options(program.is(Trait.EXPLICIT_REMOVAL) ? options.explicitRemoval() : options);
     }
 
     private boolean has(Feature... features) {
@@ -127,8 +127,9 @@ final class ProgramOperator {
         for (String name : parts.keySet()) {
             made = made.finalizer("example.com/" + name);
         }
-        return made.reconcile(seen -> reconcile(seen, parts)
-                .condition(Condition.of("Controller" + number, true, "Started", "start " + start)));
+        Reconciler<Spec, Status> reconciler = seen -> reconcile(seen, parts)
+                .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
+return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
     }
 
     private ResourceKey key(String site) {
@@ -231,7 +232,8 @@ final class ProgramOperator {
                 case REGISTRATION -> EMPTY.run(new Call(name, "unregister"));
                 default -> roll(Rollout.of(seen, job("last-backup:1")));
             };
-            return complete ? plan : plan.finalizer(finalizer);
+            if (program.is(Trait.EXPLICIT_REMOVAL)) { return plan.release(finalizer); }
+return complete ? plan : plan.finalizer(finalizer);
         }
 
         private Plan<Status> runOnce(String verb, String token) {

@@ -3,6 +3,7 @@ package io.operatorlib.enginetests.programs;
 import io.operatorlib.enginetests.programs.Program.Move;
 import io.operatorlib.enginetests.programs.Program.Option;
 import io.operatorlib.enginetests.programs.Program.Part;
+import io.operatorlib.enginetests.programs.Program.Trait;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,11 @@ final class Situation {
         return reordered ? List.of(1, 0) : List.of(0, 1);
     }
 
-    /** Tells whether a write or an action fails that has this text in its name. */
+    boolean named() { return program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1); }
+
+boolean hasFaults() { return refusing || refusingMetadata || forbidding; }
+
+/** Tells whether a write or an action fails that has this text in its name. */
     boolean refuses(String text) {
         return refusing
                 && parts().entrySet().stream()

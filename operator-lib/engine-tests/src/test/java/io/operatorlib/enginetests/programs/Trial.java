@@ -150,7 +150,8 @@ final class Trial {
                         .filter(item -> item.is("jobs")
                                 && !item.at("status.completionTime").isEmpty())
                         .forEach(cluster::delete);
-            case DELETE -> delete(first);
+            case LOSE_SECRETS -> loseSecrets();
+case DELETE -> delete(first);
             case CREATE -> create(first);
             case CREATE_TWIN -> create(namespaced ? twin : first);
             case STOP -> stop();
@@ -198,7 +199,17 @@ final class Trial {
         });
     }
 
-    private void delete(Model model) {
+    private void loseSecrets() {
+if (now.hasFaults() || !first.succeeds()) { return; }
+var secrets = objects.stream().filter(item -> item.is("secrets") && item.site().equals(first.site)).toList();
+first.secretsLost = true;
+secrets.forEach(cluster::delete);
+settle();
+secrets.forEach(secret -> cluster.restore(secret, first.site));
+first.secretsLost = false;
+}
+
+private void delete(Model model) {
         model.onDelete();
         model.resource().ifPresent(resource -> {
             deleted.add(resource.uid());

@@ -6,9 +6,11 @@ import io.operatorlib.enginetests.programs.Program.Part;
 import io.operatorlib.enginetests.programs.Program.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +46,10 @@ boolean secretsLost;
     private final Map<String, String> children = new HashMap<>();
     private final Map<String, Once> done = new HashMap<>();
     private final Map<String, Integer> runsBeforeCleanup = new TreeMap<>();
-    private boolean replacedUnseen;
+    /** The parts whose Secret has gone with its owner, while its claim stays. No other password may take its place. */
+private final Set<String> collected = new HashSet<>();
+
+private boolean replacedUnseen;
     private List<Item> cluster = List.of();
 
     Model(Situation now, String site) {
@@ -143,19 +148,20 @@ boolean secretsLost;
     }
 
     private void checkData(String name, Part part, boolean alive) {
-        String claim = value(name, "persistentvolumeclaims", "metadata.uid");
-        // the claims of a StatefulSet outlive the resource
-        if (!alive && (part.feature() != Feature.DATABASE || claim.isEmpty())) {
-            passwords.remove(name);
-            claims.keySet().removeIf(other -> parts.get(other).feature() == Feature.CLAIM);
-            return;
-        }
-        require(stays(claims, name, claim), "a claim is lost", name);
-        String password = value(name, "secrets", "data.password");
-require((secretsLost && password.isEmpty()) || stays(passwords, name, password), "a generated value is lost", name);
-    }
+// the claims of a StatefulSet outlive the resource
+if (!alive && part.feature() == Feature.CLAIM) { claims.remove(name); return; }
+require(stays(claims, name, value(name, "persistentvolumeclaims", "metadata.uid")), "a claim is lost", name);
+if (!alive && !now.program.is(Trait.RETAINED_SECRETS)) {
+if (!claims.containsKey(name)) { passwords.remove(name); return; }
+collected.add(name);
+}
+boolean excused = lacksPassword(name) && (secretsLost || collected.contains(name));
+require(excused || stays(passwords, name, value(name, "secrets", "data.password")), "a generated value is lost", name);
+}
 
-    private static boolean stays(Map<String, String> known, String name, String value) {
+private boolean lacksPassword(String name) { return passwords.containsKey(name) && value(name, "secrets", "data.password").isEmpty(); }
+
+private static boolean stays(Map<String, String> known, String name, String value) {
         return value.isEmpty() ? !known.containsKey(name) : value.equals(known.computeIfAbsent(name, any -> value));
     }
 
@@ -212,22 +218,19 @@ require((secretsLost && password.isEmpty()) || stays(passwords, name, password),
                                 || value(name, "secrets", "metadata.labels.backup")
                                         .equals("yes"));
             case DATABASE ->
-                passwords.containsKey(name) && images.equals("database:" + now.release) && !hasOtherSize(name, part);
+                passwords.containsKey(name) && images.equals("database:" + now.release) && find(name, "persistentvolumeclaims").allMatch(this::fitsOrIsReported);
             case SERVER -> images.equals("server:" + version);
             case MIGRATION, IMPORT, BACKUP, REGISTRATION -> runs(name, part) > 0;
             case LAST_BACKUP -> value("", "apps", "metadata.finalizers").contains(name);
         };
     }
 
-    /** No claim has a storage class, so none can change its size. */
-    private boolean hasOtherSize(String name, Part part) {
-        return part.feature() == Feature.DATABASE
-                && find(name, "persistentvolumeclaims")
-                        .anyMatch(claim ->
-                                !claim.at("spec.resources.requests.storage").equals(now.spec.version() + "Gi"));
-    }
+    /** No claim has a storage class, so none can change its size. A condition must name it then. */
+private boolean fitsOrIsReported(Item claim) {
+return claim.at("spec.resources.requests.storage").equals(now.spec.version() + "Gi") || resource().orElseThrow().conditions("").stream().anyMatch(it -> it.at("status").equals("False") && it.at("message").contains(claim.at("metadata.name")));
+}
 
-    private boolean takesTime(Part part) {
+private boolean takesTime(Part part) {
         return switch (part.feature()) {
             case DATABASE, SERVER, IMPORT, BACKUP, REGISTRATION -> true;
             case MIGRATION -> now.release > 1;
@@ -255,11 +258,13 @@ require((secretsLost && password.isEmpty()) || stays(passwords, name, password),
     /** The only reasons, besides injected faults, for which a resource may stay at {@code Reconciled=False}. */
     private boolean needsUser(String name) {
         Part part = parts.get(name);
-        if (isLeftOver(name, part) && !waiting(part.controller()).isEmpty()) {
+        // without names, a child may be that of any controller
+List<Integer> authors = now.program.is(Trait.NAMED) ? List.of(part.controller()) : now.controllers();
+if (isLeftOver(name, part) && authors.stream().anyMatch(number -> !waiting(number).isEmpty())) {
 return true; // what waits may be its replacement
 }
 return wanted(part) && switch (part.feature()) {
-                    case DATABASE -> hasOtherSize(name, part);
+                    case DATABASE -> lacksPassword(name);
                     
                     case BINDING ->
                         cluster.stream()
@@ -280,7 +285,7 @@ return wanted(part) && switch (part.feature()) {
 private List<String> waiting(int controller) {
 var names = new ArrayList<String>();
 parts.forEach((name, part) -> {
-boolean waits = (part.is(Option.WHEN_OPEN) && !now.spec.open()) || (part.is(Option.WHEN_READY) && !names.isEmpty()) || hasOtherSize(name, part);
+boolean waits = (part.is(Option.WHEN_OPEN) && !now.spec.open()) || (part.is(Option.WHEN_READY) && !names.isEmpty()) ;
 if (waits && wanted(part) && part.controller() == controller) { names.add(name); }
 });
 return names;
@@ -289,8 +294,9 @@ return names;
 private Optional<String> difference() {
 for (String name : parts.keySet()) {
 Part part = parts.get(name);
-boolean missing = !has(name, part) || (secretsLost && passwords.containsKey(name)) || (takesTime(part) && !reports(name));
-if (missing && wanted(part) && !waiting(part.controller()).contains(name)) {
+boolean missing = !has(name, part) || lacksPassword(name) || (takesTime(part) && !reports(name));
+boolean planned = wanted(part) && !(part.feature() == Feature.ROUTED && now.forbidding);
+if (missing && planned && !waiting(part.controller()).contains(name)) {
 return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
 }
 if (isLeftOver(name, part)) {

@@ -16,6 +16,8 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         POLLS,
         CLUSTER_SCOPED,
         REMOTE_UNWATCHED,
+RETAINED_SECRETS,
+SYNCED_SECRETS,
 /** The controllers have names. */
 NAMED,
 /** They get names with the second release. */
@@ -38,7 +40,7 @@ EXPLICIT_REMOVAL }
         /** Applies a ConfigMap, in another namespace if the resource is cluster-scoped. */
         REMOTE,
         CLAIM,
-        /** Generates a password. Later releases also apply its Secret, with a label. */
+        /** Generates a password. Later releases add a label to its Secret. */
         PASSWORD,
         /** Generates a password, and rolls out a StatefulSet that uses it. Its claim has the version as its size. */
         DATABASE,

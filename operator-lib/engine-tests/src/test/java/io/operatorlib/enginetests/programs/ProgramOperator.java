@@ -141,7 +141,7 @@ return now.named() ? made.reconcile("controller-" + number, reconciler) : made.r
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen, Map<String, Part> parts) {
-        Plan<Status> plan = EMPTY;
+        Plan<Status> plan = Plan.of(new Status(null));
         boolean ready = true;
         for (var entry : parts.entrySet()) {
             Part part = entry.getValue();
@@ -191,10 +191,9 @@ return now.named() ? made.reconcile("controller-" + number, reconciler) : made.r
                 case CLAIM -> EMPTY.apply(Resources.persistentVolumeClaim(meta(), "1Gi", null));
                 case PASSWORD ->
                     release == 1
-                            ? generate()
-                            : generate().apply(new V1Secret().metadata(meta().putLabelsItem("backup", "yes")));
+                            ? generate(meta()) : labelSecret();
                 case DATABASE ->
-                    generate().and(roll(Rollout.of(seen, database()).replaceable()));
+                    generate(meta()).and(roll(Rollout.of(seen, database()).replaceable()));
                 case SERVER ->
                     roll(Rollout.of(
                                     seen,
@@ -250,9 +249,16 @@ return complete ? plan : plan.finalizer(finalizer);
             return plan.condition(Condition.of(name, complete, "Observed", "start " + start));
         }
 
-        private Plan<Status> generate() {
-            return EMPTY.generate(
-                    GeneratedSecret.of(new V1Secret().metadata(meta())).password("password"));
+        private Plan<Status> labelSecret() {
+V1ObjectMeta meta = meta().putLabelsItem("backup", "yes");
+// an apply would give a retained Secret an owner
+return program.is(Trait.RETAINED_SECRETS) ? generate(meta) : generate(meta()).apply(new V1Secret().metadata(meta));
+}
+
+private Plan<Status> generate(V1ObjectMeta meta) {
+            var secret = GeneratedSecret.of(new V1Secret().metadata(meta)).password("password");
+secret = program.is(Trait.SYNCED_SECRETS) ? secret.synced() : secret;
+return EMPTY.generate(program.is(Trait.RETAINED_SECRETS) ? secret.retained() : secret);
         }
 
         private Optional<V1ConfigMap> observedMap() {

@@ -78,7 +78,9 @@ final class StepLedger {
                 step, Suppliers.memoize(() -> needless.getAsBoolean() ? State.DONE : State.WAITING), unrecordedAction));
     }
 
-    void checkPrune(String child) {
+    boolean allowsPrune() { return gaps.all().isEmpty() && entries.stream().allMatch(entry -> entry.state().get() == State.DONE); }
+
+void checkPrune(String child) {
         check(child + " stays", gaps.all(), entries.stream());
     }
 

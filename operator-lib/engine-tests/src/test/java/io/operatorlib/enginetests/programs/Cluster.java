@@ -15,10 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The objects of one run, through plain requests. JSON in its arguments may have single quotes. */
 final class Cluster {
-    private final KubeApi api;
+    /** Far more than one move needs. A loop without a delay would stop virtual time. */
+private static final int MOST_STATUS_WRITES = 400;
+
+private final AtomicInteger statusWrites = new AtomicInteger();
+private final KubeApi api;
     private final Situation now;
     /** The API of each kind. Resources come first, so that no child in a listing is older than their status. */
     private final Map<String, String> kinds = new LinkedHashMap<>();
@@ -128,12 +133,17 @@ final class Cluster {
         };
     }
 
-    private boolean refuses(ApiRequest request) {
+    void beginMove() { statusWrites.set(0); }
+
+boolean isFlooded() { return statusWrites.get() > MOST_STATUS_WRITES; }
+
+private boolean refuses(ApiRequest request) {
         String path = request.path();
         if (now.forbidding && path.contains(now.namespace("routes"))) {
             return true;
         }
-        boolean creates = request.method() == Method.POST && !path.endsWith("/events");
+        if (path.endsWith("/status") && statusWrites.incrementAndGet() > MOST_STATUS_WRITES) { return true; }
+boolean creates = request.method() == Method.POST && !path.endsWith("/events");
         return request.method().mutating()
                 && (now.refuses(creates ? request.body() : path)
                         || (now.refusingMetadata && path.endsWith("/apps/app")));

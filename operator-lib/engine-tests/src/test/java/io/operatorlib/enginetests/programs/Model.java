@@ -171,7 +171,7 @@ private static boolean stays(Map<String, String> known, String name, String valu
         }
     }
 
-    private Violation violation(String rule) {
+    Violation violation(String rule) {
         return new Violation(
                 rule,
                 site + " has "

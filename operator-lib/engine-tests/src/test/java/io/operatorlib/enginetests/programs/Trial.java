@@ -114,7 +114,8 @@ final class Trial {
         moves.addAll(List.of(Move.END_FAULTS, Move.START, Move.REVERT, Move.DELETE));
         try {
             for (Move move : moves) {
-                make(move);
+                cluster.beginMove();
+make(move);
                 settle();
             }
             delete(twin);
@@ -310,7 +311,8 @@ private void delete(Model model) {
                 now.runs.add(new Run(pod.site(), pod.part(), pod.at("spec.containers.image")));
             }
         }
-        first.check(objects);
+        if (cluster.isFlooded()) { throw first.violation("the status is written endlessly"); }
+first.check(objects);
         twin.check(objects);
     }
 

@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The objects of one run, through plain requests. JSON in its arguments may have single quotes. */
 final class Cluster {
     /** Far more than one move needs. A loop without a delay would stop virtual time. */
-private static final int MOST_STATUS_WRITES = 400;
+    private static final int MOST_STATUS_WRITES = 400;
 
-private final AtomicInteger statusWrites = new AtomicInteger();
-private final KubeApi api;
+    private final AtomicInteger statusWrites = new AtomicInteger();
+    private final KubeApi api;
     private final Situation now;
     /** The API of each kind. Resources come first, so that no child in a listing is older than their status. */
     private final Map<String, String> kinds = new LinkedHashMap<>();
@@ -133,17 +133,23 @@ private final KubeApi api;
         };
     }
 
-    void beginMove() { statusWrites.set(0); }
+    void beginMove() {
+        statusWrites.set(0);
+    }
 
-boolean isFlooded() { return statusWrites.get() > MOST_STATUS_WRITES; }
+    boolean isFlooded() {
+        return statusWrites.get() > MOST_STATUS_WRITES;
+    }
 
-private boolean refuses(ApiRequest request) {
+    private boolean refuses(ApiRequest request) {
         String path = request.path();
         if (now.forbidding && path.contains(now.namespace("routes"))) {
             return true;
         }
-        if (path.endsWith("/status") && statusWrites.incrementAndGet() > MOST_STATUS_WRITES) { return true; }
-boolean creates = request.method() == Method.POST && !path.endsWith("/events");
+        if (path.endsWith("/status") && statusWrites.incrementAndGet() > MOST_STATUS_WRITES) {
+            return true;
+        }
+        boolean creates = request.method() == Method.POST && !path.endsWith("/events");
         return request.method().mutating()
                 && (now.refuses(creates ? request.body() : path)
                         || (now.refusingMetadata && path.endsWith("/apps/app")));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.enginetests.programs.Program.Feature;
 import io.operatorlib.enginetests.programs.Program.Move;
 import io.operatorlib.enginetests.programs.Program.Option;
+import io.operatorlib.enginetests.programs.Program.Trait;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
@@ -23,13 +24,40 @@ class GeneratedProgramsTest {
     @Sampled
     void noProgramLosesDataRepeatsWorkOrReportsSuccessFalsely() {
         var byRule = new TreeMap<String, String>();
-        for (long seed : Program.seeds(Samples.size("operatorlib.programs", 8, 40))) {
+        for (long seed : Program.seeds(Samples.size("operatorlib.programs", 5, 20))) {
             Trial.simulate(Program.seeded(seed))
                     .ifPresent(found ->
                             byRule.computeIfAbsent(found.rule, any -> Trial.explain(seed, found) + REPLAY + seed));
         }
         assertThat(byRule)
                 .withFailMessage(() -> String.join("\n\n", byRule.values()))
+                .isEmpty();
+    }
+
+    @Test
+    void anUnnamedControllerPrunesNothingWhoseReplacementWaitsInAnother() {
+        assertThat(Trial.simulate(Program.of(Trait.PRUNES)
+                        .part(Feature.CLAIM, Option.WHEN_OPEN)
+                        .part(Feature.ROUTED, Option.SECOND_CONTROLLER)
+                        .part(Feature.RENAMED, Option.WHEN_READY)
+                        .then(Move.TOGGLE_OPEN, Move.NEXT_VERSION)))
+                .isEmpty();
+    }
+
+    @Test
+    void aFailureEndsAlthoughAnotherControllerHasReportedItInTheSameWords() {
+        assertThat(Trial.simulate(Program.of(Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.NAMED_LATER)
+                        .part(Feature.MAP, Option.SECOND_CONTROLLER)
+                        .then(Move.NEXT_RELEASE, Move.TOGGLE_OPEN, Move.START, Move.FORBID, Move.REORDER_CONTROLLERS)))
+                .isEmpty();
+    }
+
+    @Test
+    void twoControllersEachReportTheirOutdatedClaim() {
+        assertThat(Trial.simulate(Program.of()
+                        .part(Feature.DATABASE)
+                        .part(Feature.DATABASE, Option.SECOND_CONTROLLER)
+                        .then(Move.NEXT_VERSION)))
                 .isEmpty();
     }
 

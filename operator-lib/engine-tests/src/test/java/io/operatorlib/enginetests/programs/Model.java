@@ -37,7 +37,7 @@ final class Model {
     private record Once(String input, int runs) {}
 
     String site;
-boolean secretsLost;
+    boolean secretsLost;
     private final Situation now;
     private final Map<String, Part> parts;
     // all by the name of a part
@@ -47,9 +47,9 @@ boolean secretsLost;
     private final Map<String, Once> done = new HashMap<>();
     private final Map<String, Integer> runsBeforeCleanup = new TreeMap<>();
     /** The parts whose Secret has gone with its owner, while its claim stays. No other password may take its place. */
-private final Set<String> collected = new HashSet<>();
+    private final Set<String> collected = new HashSet<>();
 
-private boolean replacedUnseen;
+    private boolean replacedUnseen;
     private List<Item> cluster = List.of();
 
     Model(Situation now, String site) {
@@ -148,20 +148,32 @@ private boolean replacedUnseen;
     }
 
     private void checkData(String name, Part part, boolean alive) {
-// the claims of a StatefulSet outlive the resource
-if (!alive && part.feature() == Feature.CLAIM) { claims.remove(name); return; }
-require(stays(claims, name, value(name, "persistentvolumeclaims", "metadata.uid")), "a claim is lost", name);
-if (!alive && !now.program.is(Trait.RETAINED_SECRETS)) {
-if (!claims.containsKey(name)) { passwords.remove(name); return; }
-collected.add(name);
-}
-boolean excused = lacksPassword(name) && (secretsLost || collected.contains(name));
-require(excused || stays(passwords, name, value(name, "secrets", "data.password")), "a generated value is lost", name);
-}
+        // the claims of a StatefulSet outlive the resource
+        if (!alive && part.feature() == Feature.CLAIM) {
+            claims.remove(name);
+            return;
+        }
+        require(stays(claims, name, value(name, "persistentvolumeclaims", "metadata.uid")), "a claim is lost", name);
+        if (!alive && !now.program.is(Trait.RETAINED_SECRETS)) {
+            if (!claims.containsKey(name)) {
+                passwords.remove(name);
+                return;
+            }
+            collected.add(name);
+        }
+        boolean excused = lacksPassword(name) && (secretsLost || collected.contains(name));
+        require(
+                excused || stays(passwords, name, value(name, "secrets", "data.password")),
+                "a generated value is lost",
+                name);
+    }
 
-private boolean lacksPassword(String name) { return passwords.containsKey(name) && value(name, "secrets", "data.password").isEmpty(); }
+    private boolean lacksPassword(String name) {
+        return passwords.containsKey(name)
+                && value(name, "secrets", "data.password").isEmpty();
+    }
 
-private static boolean stays(Map<String, String> known, String name, String value) {
+    private static boolean stays(Map<String, String> known, String name, String value) {
         return value.isEmpty() ? !known.containsKey(name) : value.equals(known.computeIfAbsent(name, any -> value));
     }
 
@@ -218,19 +230,24 @@ private static boolean stays(Map<String, String> known, String name, String valu
                                 || value(name, "secrets", "metadata.labels.backup")
                                         .equals("yes"));
             case DATABASE ->
-                passwords.containsKey(name) && images.equals("database:" + now.release) && find(name, "persistentvolumeclaims").allMatch(this::fitsOrIsReported);
+                passwords.containsKey(name)
+                        && images.equals("database:" + now.release)
+                        && find(name, "persistentvolumeclaims").allMatch(this::fitsOrIsReported);
             case SERVER -> images.equals("server:" + version);
             case MIGRATION, IMPORT, BACKUP, REGISTRATION -> runs(name, part) > 0;
             case LAST_BACKUP -> value("", "apps", "metadata.finalizers").contains(name);
         };
     }
 
-    /** No claim has a storage class, so none can change its size. A condition must name it then. */
-private boolean fitsOrIsReported(Item claim) {
-return claim.at("spec.resources.requests.storage").equals(now.spec.version() + "Gi") || resource().orElseThrow().conditions("").stream().anyMatch(it -> it.at("status").equals("False") && it.at("message").contains(claim.at("metadata.name")));
-}
+    /** No claim has a storage class, so none can grow. A condition must name one that is too small. */
+    private boolean fitsOrIsReported(Item claim) {
+        return Integer.parseInt(claim.at("spec.resources.requests.storage").replace("Gi", "")) >= now.spec.version()
+                || resource().orElseThrow().conditions("").stream()
+                        .anyMatch(it -> it.at("status").equals("False")
+                                && it.at("message").contains(claim.at("metadata.name")));
+    }
 
-private boolean takesTime(Part part) {
+    private boolean takesTime(Part part) {
         return switch (part.feature()) {
             case DATABASE, SERVER, IMPORT, BACKUP, REGISTRATION -> true;
             case MIGRATION -> now.release > 1;
@@ -259,13 +276,15 @@ private boolean takesTime(Part part) {
     private boolean needsUser(String name) {
         Part part = parts.get(name);
         // without names, a child may be that of any controller
-List<Integer> authors = now.program.is(Trait.NAMED) ? List.of(part.controller()) : now.controllers();
-if (isLeftOver(name, part) && authors.stream().anyMatch(number -> !waiting(number).isEmpty())) {
-return true; // what waits may be its replacement
-}
-return wanted(part) && switch (part.feature()) {
+        List<Integer> authors = now.program.is(Trait.NAMED) ? List.of(part.controller()) : now.controllers();
+        if (isLeftOver(name, part)
+                && authors.stream().anyMatch(number -> !waiting(number).isEmpty())) {
+            return true; // what waits may be its replacement
+        }
+        return wanted(part)
+                && switch (part.feature()) {
                     case DATABASE -> lacksPassword(name);
-                    
+
                     case BINDING ->
                         cluster.stream()
                                 .anyMatch(item ->
@@ -282,37 +301,44 @@ return wanted(part) && switch (part.feature()) {
     }
 
     /** The wanted parts of a controller that cannot be done with the present spec. */
-private List<String> waiting(int controller) {
-var names = new ArrayList<String>();
-parts.forEach((name, part) -> {
-boolean waits = (part.is(Option.WHEN_OPEN) && !now.spec.open()) || (part.is(Option.WHEN_READY) && !names.isEmpty()) ;
-if (waits && wanted(part) && part.controller() == controller) { names.add(name); }
-});
-return names;
-}
+    private List<String> waiting(int controller) {
+        var names = new ArrayList<String>();
+        parts.forEach((name, part) -> {
+            boolean waits =
+                    (part.is(Option.WHEN_OPEN) && !now.spec.open()) || (part.is(Option.WHEN_READY) && !names.isEmpty());
+            if (waits && wanted(part) && part.controller() == controller) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
 
-private Optional<String> difference() {
-for (String name : parts.keySet()) {
-Part part = parts.get(name);
-boolean missing = !has(name, part) || lacksPassword(name) || (takesTime(part) && !reports(name));
-boolean planned = wanted(part) && !(part.feature() == Feature.ROUTED && now.forbidding);
-if (missing && planned && !waiting(part.controller()).contains(name)) {
-return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
-}
-if (isLeftOver(name, part)) {
-return Optional.of("Reconciled=True, and a child is left over (" + part.feature() + ")");
-}
-}
-return Optional.empty();
-}
+    private Optional<String> difference() {
+        for (String name : parts.keySet()) {
+            Part part = parts.get(name);
+            boolean missing = !has(name, part) || lacksPassword(name) || (takesTime(part) && !reports(name));
+            boolean planned = wanted(part) && !(part.feature() == Feature.ROUTED && now.forbidding);
+            if (missing && planned && !waiting(part.controller()).contains(name)) {
+                return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
+            }
+            if (isLeftOver(name, part)) {
+                return Optional.of("Reconciled=True, and a child is left over (" + part.feature() + ")");
+            }
+        }
+        return Optional.empty();
+    }
 
-private boolean isLeftOver(String name, Part part) {
+    private boolean isLeftOver(String name, Part part) {
         boolean removed = switch (part.feature()) {
             case CREATED -> !isOrphan(name);
             case BINDING -> false;
             default -> now.program.is(Trait.PRUNES);
         };
-        return removed && find(name, plural(part)).anyMatch(child -> !wanted(part) || (part.feature() == Feature.RENAMED && !child.path().endsWith("-" + now.spec.version())));
+        return removed
+                && find(name, plural(part))
+                        .anyMatch(child -> !wanted(part)
+                                || (part.feature() == Feature.RENAMED
+                                        && !child.path().endsWith("-" + now.spec.version())));
     }
 
     /** Called when nothing is pending. */

@@ -16,14 +16,15 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         POLLS,
         CLUSTER_SCOPED,
         REMOTE_UNWATCHED,
-RETAINED_SECRETS,
-SYNCED_SECRETS,
-/** The controllers have names. */
-NAMED,
-/** They get names with the second release. */
-NAMED_LATER,
-/** Only a step releases a finalizer. */
-EXPLICIT_REMOVAL }
+        RETAINED_SECRETS,
+        SYNCED_SECRETS,
+        /** The controllers have names. */
+        NAMED,
+        /** They get names with the second release. */
+        NAMED_LATER,
+        /** Only a step releases a finalizer. */
+        EXPLICIT_REMOVAL
+    }
 
     /** What a part of a reconciler does. */
     enum Feature {
@@ -90,8 +91,8 @@ EXPLICIT_REMOVAL }
         RESTORE,
         RESTORE_ELSEWHERE,
         DELETE_FINISHED_JOBS,
-/** Deletes the Secrets by mistake, and restores them when the operator has noticed. */
-LOSE_SECRETS,
+        /** Deletes the Secrets by mistake, and restores them when the operator has noticed. */
+        LOSE_SECRETS,
         DELETE,
         CREATE,
         /** Creates a resource of the same name in another namespace. */

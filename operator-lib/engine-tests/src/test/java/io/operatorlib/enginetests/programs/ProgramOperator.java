@@ -86,8 +86,10 @@ final class ProgramOperator {
         for (int number : now.controllers()) {
             operator = operator.controller(controller(number));
         }
-        var options = ControllerOptions.of(kind).retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3)).plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete");
-return operator.namespaces(watched.stream().map(now::namespace).toList())
+        var options = ControllerOptions.of(kind)
+                .retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3))
+                .plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete");
+        return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()
                 .options(program.is(Trait.EXPLICIT_REMOVAL) ? options.explicitRemoval() : options);
     }
@@ -129,7 +131,7 @@ return operator.namespaces(watched.stream().map(now::namespace).toList())
         }
         Reconciler<Spec, Status> reconciler = seen -> reconcile(seen, parts)
                 .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
-return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
+        return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
     }
 
     private ResourceKey key(String site) {
@@ -189,9 +191,7 @@ return now.named() ? made.reconcile("controller-" + number, reconciler) : made.r
                     EMPTY.apply(
                             map(program.is(Trait.CLUSTER_SCOPED) ? meta().namespace(now.namespace("remote")) : meta()));
                 case CLAIM -> EMPTY.apply(Resources.persistentVolumeClaim(meta(), "1Gi", null));
-                case PASSWORD ->
-                    release == 1
-                            ? generate(meta()) : labelSecret();
+                case PASSWORD -> release == 1 ? generate(meta()) : labelSecret();
                 case DATABASE ->
                     generate(meta()).and(roll(Rollout.of(seen, database()).replaceable()));
                 case SERVER ->
@@ -231,8 +231,10 @@ return now.named() ? made.reconcile("controller-" + number, reconciler) : made.r
                 case REGISTRATION -> EMPTY.run(new Call(name, "unregister"));
                 default -> roll(Rollout.of(seen, job("last-backup:1")));
             };
-            if (program.is(Trait.EXPLICIT_REMOVAL)) { return plan.release(finalizer); }
-return complete ? plan : plan.finalizer(finalizer);
+            if (program.is(Trait.EXPLICIT_REMOVAL)) {
+                return plan.release(finalizer);
+            }
+            return complete ? plan : plan.finalizer(finalizer);
         }
 
         private Plan<Status> runOnce(String verb, String token) {
@@ -250,15 +252,17 @@ return complete ? plan : plan.finalizer(finalizer);
         }
 
         private Plan<Status> labelSecret() {
-V1ObjectMeta meta = meta().putLabelsItem("backup", "yes");
-// an apply would give a retained Secret an owner
-return program.is(Trait.RETAINED_SECRETS) ? generate(meta) : generate(meta()).apply(new V1Secret().metadata(meta));
-}
+            V1ObjectMeta meta = meta().putLabelsItem("backup", "yes");
+            // an apply would give a retained Secret an owner
+            return program.is(Trait.RETAINED_SECRETS)
+                    ? generate(meta)
+                    : generate(meta()).apply(new V1Secret().metadata(meta));
+        }
 
-private Plan<Status> generate(V1ObjectMeta meta) {
+        private Plan<Status> generate(V1ObjectMeta meta) {
             var secret = GeneratedSecret.of(new V1Secret().metadata(meta)).password("password");
-secret = program.is(Trait.SYNCED_SECRETS) ? secret.synced() : secret;
-return EMPTY.generate(program.is(Trait.RETAINED_SECRETS) ? secret.retained() : secret);
+            secret = program.is(Trait.SYNCED_SECRETS) ? secret.synced() : secret;
+            return EMPTY.generate(program.is(Trait.RETAINED_SECRETS) ? secret.retained() : secret);
         }
 
         private Optional<V1ConfigMap> observedMap() {

@@ -115,7 +115,7 @@ final class Trial {
         try {
             for (Move move : moves) {
                 cluster.beginMove();
-make(move);
+                make(move);
                 settle();
             }
             delete(twin);
@@ -152,7 +152,7 @@ make(move);
                                 && !item.at("status.completionTime").isEmpty())
                         .forEach(cluster::delete);
             case LOSE_SECRETS -> loseSecrets();
-case DELETE -> delete(first);
+            case DELETE -> delete(first);
             case CREATE -> create(first);
             case CREATE_TWIN -> create(namespaced ? twin : first);
             case STOP -> stop();
@@ -201,16 +201,20 @@ case DELETE -> delete(first);
     }
 
     private void loseSecrets() {
-if (now.hasFaults() || !first.succeeds()) { return; }
-var secrets = objects.stream().filter(item -> item.is("secrets") && item.site().equals(first.site)).toList();
-first.secretsLost = true;
-secrets.forEach(cluster::delete);
-settle();
-secrets.forEach(secret -> cluster.restore(secret, first.site));
-first.secretsLost = false;
-}
+        if (now.hasFaults() || !first.succeeds()) {
+            return;
+        }
+        var secrets = objects.stream()
+                .filter(item -> item.is("secrets") && item.site().equals(first.site))
+                .toList();
+        first.secretsLost = true;
+        secrets.forEach(cluster::delete);
+        settle();
+        secrets.forEach(secret -> cluster.restore(secret, first.site));
+        first.secretsLost = false;
+    }
 
-private void delete(Model model) {
+    private void delete(Model model) {
         model.onDelete();
         model.resource().ifPresent(resource -> {
             deleted.add(resource.uid());
@@ -311,8 +315,10 @@ private void delete(Model model) {
                 now.runs.add(new Run(pod.site(), pod.part(), pod.at("spec.containers.image")));
             }
         }
-        if (cluster.isFlooded()) { throw first.violation("the status is written endlessly"); }
-first.check(objects);
+        if (cluster.isFlooded()) {
+            throw first.violation("the status is written endlessly");
+        }
+        first.check(objects);
         twin.check(objects);
     }
 

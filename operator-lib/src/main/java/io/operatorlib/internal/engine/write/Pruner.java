@@ -271,7 +271,7 @@ final class Pruner {
             Verdict verdict = judge(target, child, records);
             if (verdict == Verdict.LATER) {
                 ledger.checkPrune(target.toString());
-attempt.repeatAfter(SIBLING_WAIT);
+                attempt.repeatAfter(SIBLING_WAIT);
             } else if (verdict == Verdict.IN_DOUBT) {
                 doubts.add(target + " stays, because another controller may have applied it: delete it, or name it in a"
                         + " plan, for example with keep");
@@ -302,7 +302,9 @@ attempt.repeatAfter(SIBLING_WAIT);
             if (!anonymous && authors.size() == 1) {
                 return authors.contains(own) ? Verdict.PRUNE : Verdict.KEEP;
             }
-            return siblings.isAlone() ? Verdict.PRUNE : siblings.judge(writer.applier(), from.meta(), target, ledger.allowsPrune());
+            return siblings.isAlone()
+                    ? Verdict.PRUNE
+                    : siblings.judge(writer.applier(), from.meta(), target, ledger.allowsPrune());
         }
 
         /** A user or the garbage collector removes an owner reference from the managed fields too. A restore does not. */

@@ -67,15 +67,18 @@ final class Siblings {
      *
      * @param mayPrune false while its replacement may be unwritten: then no other controller may prune it either
      */
-synchronized Verdict judge(String applier, Meta resource, ObjectRef child, boolean mayPrune) {
+    synchronized Verdict judge(String applier, Meta resource, ObjectRef child, boolean mayPrune) {
         Map<String, View> all = views.getOrDefault(resource.key(), Map.of());
         View own = Objects.requireNonNull(all.get(applier), "the plan is recorded before its steps");
-        if (mayPrune) { own.unwanted().add(child); }
+        if (mayPrune) {
+            own.unwanted().add(child);
+        }
         Verdict verdict = Verdict.PRUNE;
         for (var sibling : controllers.entrySet()) {
             View view = all.get(sibling.getKey());
             boolean current = view != null && view.version().equals(own.version());
-            if (sibling.getKey().equals(applier) || (view != null && current && view.unwanted().contains(child))) {
+            if (sibling.getKey().equals(applier)
+                    || (view != null && current && view.unwanted().contains(child))) {
                 continue;
             }
             if (view != null && view.named().contains(child)) {

@@ -256,7 +256,9 @@ public final class StatusWriter<S, T> {
                 JsonObject result =
                         writer.status(attempt, target, object, status, StatusDocument.changedFields(before, status));
                 // an equal failure of this controller changes nothing, so the other manager stays its author
-foreignFailure(object, generation).filter(any -> foreignFailure(result, generation).isEmpty()).ifPresent(failure -> overwritten.put(target.key(), failure));
+                foreignFailure(object, generation)
+                        .filter(any -> foreignFailure(result, generation).isEmpty())
+                        .ifPresent(failure -> overwritten.put(target.key(), failure));
                 return new Stored(Json.object(result, "status"), true);
             } catch (ApiException e) {
                 // if another resource has taken the name, the UID is not the one that the patch tests for

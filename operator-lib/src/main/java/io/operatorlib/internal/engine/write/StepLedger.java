@@ -78,9 +78,12 @@ final class StepLedger {
                 step, Suppliers.memoize(() -> needless.getAsBoolean() ? State.DONE : State.WAITING), unrecordedAction));
     }
 
-    boolean allowsPrune() { return gaps.all().isEmpty() && entries.stream().allMatch(entry -> entry.state().get() == State.DONE); }
+    boolean allowsPrune() {
+        return gaps.all().isEmpty()
+                && entries.stream().allMatch(entry -> entry.state().get() == State.DONE);
+    }
 
-void checkPrune(String child) {
+    void checkPrune(String child) {
         check(child + " stays", gaps.all(), entries.stream());
     }
 

@@ -69,7 +69,7 @@ final class KeyReconciler<S, T> {
         this.context = context;
         this.state = state;
         this.scheduler = context.scheduler;
-        this.workloads = new WorkloadInspector(controller, context.client, scheduler);
+        this.workloads = new WorkloadInspector(controller, context.managers.numberInKind(name), context.client, scheduler);
         var writer = new Writer(
                 context.client,
                 scheduler,

@@ -57,6 +57,7 @@ public final class WorkloadInspector {
     private final Scheduler scheduler;
     private final PodAccess access;
     private final boolean custom;
+    private final String condition;
     private final Map<ResourceKey, Map<String, Entry>> resources = new ConcurrentHashMap<>();
 
     /** Whether the reconciler judges workloads that were not applied as rollouts. */
@@ -71,7 +72,9 @@ public final class WorkloadInspector {
         Findings of(String uid);
     }
 
-    public WorkloadInspector(Controller<?, ?> controller, KubeClient client, Scheduler scheduler) {
+    /** @param number counts the controllers of the kind, which would overwrite a common condition endlessly */
+    public WorkloadInspector(Controller<?, ?> controller, int number, KubeClient client, Scheduler scheduler) {
+        this.condition = number == 1 ? CONDITION : CONDITION + number;
         this.owned = TYPES.stream()
                 .filter(type -> controller.owned().stream()
                         .anyMatch(selection -> selection.seenAs().equals(type)))
@@ -211,12 +214,12 @@ public final class WorkloadInspector {
                 .map(Plan.Note::message)
                 .toList();
         if (!needs.isEmpty()) {
-            return plan.condition(Condition.of(CONDITION, false, NEEDS_ACTION, String.join("; ", needs)));
+            return plan.condition(Condition.of(condition, false, NEEDS_ACTION, String.join("; ", needs)));
         }
         return resources.getOrDefault(resource, Map.of()).values().stream()
                 .flatMap(entry -> entry.findings().messages(Issue.UNKNOWN_CLAIMS).stream())
                 .findFirst()
-                .map(message -> plan.condition(Condition.unknown(CONDITION, "Forbidden", message)))
+                .map(message -> plan.condition(Condition.unknown(condition, "Forbidden", message)))
                 .orElse(plan);
     }
 

@@ -120,6 +120,12 @@ public final class FieldManagers {
         return current.get(controller);
     }
 
+    /** Which controller of its kind has this manager, counted from 1. */
+    public int numberInKind(String applier) {
+        int index = current.indexOf(applier);
+        return Collections.frequency(kinds.subList(0, index + 1), kinds.get(index));
+    }
+
     /** How a {@link ChildRecord} names the controller with this manager. */
     String identity(String applier) {
         return identities.get(current.indexOf(applier));

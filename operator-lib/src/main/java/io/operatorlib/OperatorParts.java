@@ -202,7 +202,7 @@ abstract class OperatorParts {
     RunningOperator start(OperatorEnvironment environment) {
         // this method runs no webhook server, but the CRDs must still refer to one
         LeaderElection by = chosenElection();
-        return start(engineSettings(by).withoutSources(), by, environment, crd -> declared(conversion(), crd));
+        return start(engineSettings(by, false).withoutSources(), by, environment, crd -> declared(conversion(), crd));
     }
 
     private RunningOperator start(
@@ -229,11 +229,13 @@ abstract class OperatorParts {
         ShardSettings shard = settings.shard();
         return by == null
                 ? engines.get().lead(Leadership.uncontested()).start()
-                : new ElectedEngine(shard == null ? by : shard.election(), engines, environment);
+                : new ElectedEngine(shard == null ? by : shard.election(), settings.scope(), engines, environment);
     }
 
     EngineSettings engineSettingsInPod() {
-        return engineSettings(electionInPod());
+        LeaderElection chosen = chosenElection();
+        return engineSettings(
+                electionInPod(), chosen != null && chosen.namespace().isEmpty() && PodEnvironment.lacksNamespace());
     }
 
     private @Nullable ShardSettings shardSettings(@Nullable LeaderElection by) {
@@ -249,7 +251,7 @@ abstract class OperatorParts {
         return shard.settings(by);
     }
 
-    private EngineSettings engineSettings(@Nullable LeaderElection by) {
+    private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
         NamedReconciler.requireDistinct(controllers());
         var flags = ImmutableSetMultimap.<KindRef, EngineSettings.Flag>builder();
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
@@ -272,6 +274,8 @@ abstract class OperatorParts {
                 skipsForbidden(),
                 loops,
                 shardSettings(by),
+                by,
+                local,
                 flags.build(),
                 Observed::withoutDeletion);
     }

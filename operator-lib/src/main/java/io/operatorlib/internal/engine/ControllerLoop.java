@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs one controller: its queue, its workers, and the polling of its external state.
@@ -96,6 +97,9 @@ final class ControllerLoop<S, T> {
         metrics.follow(queue, workers::attempts, scheduler);
         metrics.unreadable(state.observer::unreadable);
         this.events = new EventMapper<>(controller, state, queue, reasons);
+        if (!(controller.reconciler() instanceof ImperativeReconciler)) {
+            context.followClaims(state.observer.primary());
+        }
         events.follow(context.caches, context.applier(controller));
         context.namespaces.follow(namespace -> events.selectionChanged(context.caches, namespace));
         if (controller.reconciler() instanceof ImperativeReconciler<S, T> imperative) {
@@ -147,9 +151,9 @@ final class ControllerLoop<S, T> {
         }
     }
 
-    /** Begins to reconcile a resource that the shard has taken over. */
+    /** Begins to reconcile a resource that was taken over from another installation. */
     void arrived(ResourceKey key) {
-        reasons.note(key, "it has entered the shard");
+        reasons.note(key, context.claims.isPresent() ? "it has entered the shard" : "its shard has stopped");
         state.poller.track(key);
         queue.add(key);
     }
@@ -218,9 +222,10 @@ final class ControllerLoop<S, T> {
     }
 
     private ReconcileAttempt begin(ResourceKey key, Tracing.Trace trace) {
+        BooleanSupplier takenAway = context.takenAway(state.observer.primary(), key);
         return new ReconcileAttempt(
                 key,
-                () -> closed || !context.crds.complete(state.observer.primary())
+                () -> closed || takenAway.getAsBoolean() || !context.crds.complete(state.observer.primary())
                         ? Duration.ZERO
                         : context.fenced.remaining(),
                 controller.deadline(),
@@ -231,11 +236,17 @@ final class ControllerLoop<S, T> {
     private void reconcile(ReconcileAttempt attempt) throws InterruptedException {
         var because = reasons.take(attempt.key());
         Duration polls = state.poller.awaitedAfterEdit(attempt.key());
-        ReconcileResult result = polls.isZero() ? run(attempt) : ReconcileResult.of(new End.Delayed(polls));
+        ReconcileResult result = polls.isZero() ? markAndRun(attempt) : ReconcileResult.of(new End.Delayed(polls));
         if (!attempt.end()) {
             result = reconciler.tookTooLong(attempt, result);
         }
         finish(attempt, result, because);
+    }
+
+    private ReconcileResult markAndRun(ReconcileAttempt attempt) throws InterruptedException {
+        return context.marks.update(state.observer.primary(), attempt.key(), state.observer::selected)
+                ? ReconcileResult.of(new End.AwaitingWrites())
+                : run(attempt);
     }
 
     private ReconcileResult run(ReconcileAttempt attempt) throws InterruptedException {

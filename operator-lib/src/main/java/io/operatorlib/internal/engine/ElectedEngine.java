@@ -6,6 +6,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.leader.LeaseLoop;
+import io.operatorlib.internal.leader.LeaseScope;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.Leadership;
@@ -57,14 +58,15 @@ public final class ElectedEngine implements RunningOperator {
     private volatile boolean stopping;
 
     /** @param engines creates engines that have not been started */
-    public ElectedEngine(LeaderElection election, Supplier<Engine> engines, OperatorEnvironment environment) {
+    public ElectedEngine(
+            LeaderElection election, LeaseScope scope, Supplier<Engine> engines, OperatorEnvironment environment) {
         this.engines = engines;
         this.scheduler = environment.scheduler();
         this.engine = engines.get().start();
         this.electorThreads = new ThreadDeaths(scheduler);
         var watched = OperatorEnvironment.of(environment.kubeApi(), electorThreads)
                 .meterRegistry(environment.meterRegistry());
-        this.elector = new LeaseLoop(election, watched, this::work, () -> engine.ready() && engine.healthy());
+        this.elector = new LeaseLoop(election, scope, watched, this::work, () -> engine.mayLead());
         elector.start();
     }
 

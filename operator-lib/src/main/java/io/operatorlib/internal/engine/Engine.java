@@ -11,9 +11,11 @@ import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.external.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
+import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.leader.Precedence;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -77,6 +79,7 @@ public final class Engine implements RunningOperator {
     private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
     private volatile Scheduler.@Nullable Task claimer;
+    private volatile Scheduler.@Nullable Task follower;
     private volatile State state = State.STARTING;
 
     /** Why a CRD cannot be used; empty if there is no problem. */
@@ -107,7 +110,7 @@ public final class Engine implements RunningOperator {
 
     /** Starts the engine, and returns immediately. */
     public Engine start() {
-        starter = context.threads.fork("operator", () -> begin(ControllerLoop::start, this::startSources));
+        starter = context.threads.fork("operator", () -> begin(true, ControllerLoop::start, this::startSources));
         return this;
     }
 
@@ -118,7 +121,9 @@ public final class Engine implements RunningOperator {
     }
 
     private void startSources() {
-        context.claims.ifPresent(claims -> claimer = context.threads.fork("claims", () -> claims.run(this::arrived)));
+        context.claims.ifPresent(claims -> claimer = context.threads.fork(
+                "claims", () -> claims.run(this::arrived, context.precedence.orElseThrow()::confirm)));
+        context.foreignClaims.ifPresent(claims -> claims.start(this::arrived));
         for (Kind<?, ?> kind :
                 loops.stream().map(ControllerLoop::kind).distinct().toList()) {
             for (EventSource source : context.settings.of(kind).sources()) {
@@ -129,9 +134,9 @@ public final class Engine implements RunningOperator {
 
     /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */
     public Scheduler.Task once() {
-        lead(Leadership.uncontested());
+        context.fenced.lead(Leadership.uncontested());
         var task = context.threads.fork(
-                "operator", () -> begin(ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
+                "operator", () -> begin(false, ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
         starter = task;
         return task;
     }
@@ -142,12 +147,18 @@ public final class Engine implements RunningOperator {
         void on(ControllerLoop<?, ?> loop) throws InterruptedException;
     }
 
-    private void begin(Work work, Runnable afterwards) {
+    /** @param exclusive whether other installations have to be excluded; not in a dry run */
+    private void begin(boolean exclusive, Work work, Runnable afterwards) {
         try {
             registration.run(context.unfenced, scheduler, problem -> refused = problem);
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.claims.ifPresent(claims -> claims.start(context.meters));
+            var precedence = context.precedence.filter(any -> exclusive);
+            precedence.ifPresent(Precedence::confirm); // a Lease's duration passes while this replica waits for its own
+            if (exclusive) {
+                context.foreignClaims.ifPresent(ForeignClaims::respect);
+            }
             context.crds.start(context.unfenced, registration);
             long began = scheduler.nanoTime();
             context.readiness.awaitSynced(() -> state == State.STARTING);
@@ -162,10 +173,11 @@ public final class Engine implements RunningOperator {
             for (long ticket = elected.ticket(); !context.fenced.hasLed(); ticket = elected.ticket()) {
                 elected.await(ticket, ELECTION_WAIT);
             }
-            if (context.claims.isPresent()) {
-                context.claims.get().awaitUnsharded();
+            if (precedence.isPresent()) {
+                precedence.get().await(() -> state == State.WAITING);
+                follower = context.threads.fork("precedence", precedence.get()::follow);
             }
-            if (!listsAsLeader || context.claims.isPresent()) {
+            if (!listsAsLeader || precedence.isPresent()) {
                 catchUp();
             }
             if (enter(State.WAITING, State.RECONCILING)) {
@@ -201,9 +213,17 @@ public final class Engine implements RunningOperator {
 
     /** Lets reconciles begin as soon as the caches have synced, and write while this leadership lasts. */
     public Engine lead(Leadership leadership) {
-        context.fenced.lead(leadership);
+        context.fenced.lead(
+                context.precedence.map(other -> other.limit(leadership)).orElse(leadership));
         elected.open();
         return this;
+    }
+
+    /** Tells whether this engine can use the Lease. One that has given way to another installation has to be replaced. */
+    boolean mayLead() {
+        return ready()
+                && healthy()
+                && context.precedence.filter(Precedence::lost).isEmpty();
     }
 
     @Override
@@ -234,7 +254,10 @@ public final class Engine implements RunningOperator {
             claiming.interrupt();
             tasks.add(claiming);
         }
+        context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
         boolean ended = join(tasks, atMost);
+        context.precedence.ifPresent(Precedence::stop);
+        Optional.ofNullable(follower).ifPresent(Scheduler.Task::interrupt);
         loops.forEach(ControllerLoop::close);
         caches.removeMeters();
         if (!ended) {
@@ -302,6 +325,10 @@ public final class Engine implements RunningOperator {
             problems.add(refusal);
         }
         problems.addAll(context.crds.problems());
+        if (context.fenced.hasLed()) {
+            context.precedence.flatMap(Precedence::problem).ifPresent(problems::add);
+        }
+        context.foreignClaims.flatMap(ForeignClaims::problem).ifPresent(problems::add);
         for (Informer informer : context.informers()) {
             InformerHealth health = informer.health();
             if (!current(health)) {

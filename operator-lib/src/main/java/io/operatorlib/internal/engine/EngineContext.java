@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.engine.caches.CacheReadiness;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -10,6 +11,8 @@ import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.engine.shard.Claims;
+import io.operatorlib.internal.engine.shard.CleanupMarks;
+import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.engine.shard.Releases;
 import io.operatorlib.internal.engine.write.EventRecorder;
 import io.operatorlib.internal.engine.write.FieldManagers;
@@ -18,6 +21,7 @@ import io.operatorlib.internal.kube.KindDiscovery;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.leader.FencedKubeApi;
+import io.operatorlib.internal.leader.Precedence;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
@@ -27,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** What all controllers of an operator share. */
 final class EngineContext {
@@ -57,6 +62,12 @@ final class EngineContext {
     final Optional<Claims> claims;
 
     final Optional<Releases> releases;
+
+    /** Empty if the operator is a shard. */
+    final Optional<ForeignClaims> foreignClaims;
+
+    final Optional<Precedence> precedence;
+    final CleanupMarks marks;
 
     EngineContext(
             String operator,
@@ -91,6 +102,11 @@ final class EngineContext {
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(own -> new Claims(own, client, threads, namespaces, readiness, operator));
         this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));
+        this.foreignClaims = shard.isPresent()
+                ? Optional.empty()
+                : Optional.of(new ForeignClaims(operator, settings.election(), client, threads, namespaces, readiness));
+        this.precedence = settings.precedence(unfenced, scheduler);
+        this.marks = new CleanupMarks(operator, settings.namespaceLabels(), controllers, caches, client);
         for (KindRef kind : new LinkedHashSet<>(primary)) {
             shard.ifPresent(own -> caches.restrict(kind, own.heldLabels()));
             claims.ifPresent(each -> each.follow(kind, settings.namespaces()));
@@ -102,8 +118,29 @@ final class EngineContext {
 
     /** The resources of a kind that its controllers may see. */
     SelectedNamespaces visible(KindRef kind) {
-        return claims.map(each -> namespaces.without(key -> each.isArriving(kind, key)))
-                .orElse(namespaces);
+        return namespaces.except(key -> isHidden(kind, key), key -> marks.awaitsCleanup(kind, key));
+    }
+
+    private boolean isHidden(KindRef kind, ResourceKey key) {
+        return claims.filter(each -> each.isArriving(kind, key)).isPresent()
+                || foreignClaims.filter(each -> each.hides(kind, key)).isPresent();
+    }
+
+    /** Called before the controller of a kind follows it, so that a claim is known before its event starts a reconcile. */
+    void followClaims(KindRef kind) {
+        claims.ifPresent(each -> caches.follow(kind, change -> each.heldChanged(kind, change)));
+        foreignClaims.ifPresent(each -> caches.follow(kind, change -> each.changed(kind, change)));
+    }
+
+    /** Tells a reconcile that begins now whether its resource has passed to another installation since. */
+    BooleanSupplier takenAway(KindRef kind, ResourceKey key) {
+        if (isHidden(kind, key)) {
+            return () -> false;
+        }
+        // a deleted resource also leaves a shard's cache, when its last finalizer is removed
+        boolean held = claims.isPresent()
+                && caches.of(kind).get(key).filter(stored -> !stored.deleting()).isPresent();
+        return () -> isHidden(kind, key) || (held && caches.of(kind).get(key).isEmpty());
     }
 
     /** All informers: those of the caches, and those of a shard's candidates. */

@@ -7,10 +7,16 @@ import io.operatorlib.Observed;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.Adoption;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.leader.LeaseScope;
+import io.operatorlib.internal.leader.Precedence;
 import io.operatorlib.internal.queue.Backoff;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param skipsForbidden whether the other namespaces are reconciled while one cannot be watched
  * @param loops the settings of controllers, by their kind
  * @param shard null if the operator reconciles all resources
+ * @param election that of the operator without shards; null if it has none
+ * @param local whether the process runs outside the cluster, and has not been told the namespace of its Lease
  */
 public record EngineSettings(
         List<String> namespaces,
@@ -28,6 +36,8 @@ public record EngineSettings(
         boolean skipsForbidden,
         Map<KindRef, Loop> loops,
         @Nullable ShardSettings shard,
+        @Nullable LeaderElection election,
+        boolean local,
         SetMultimap<KindRef, Flag> flags,
         BeforeDeletion beforeDeletion) {
     /** The options of a kind that cannot conflict with others: see {@link io.operatorlib.ControllerOptions}. */
@@ -51,11 +61,27 @@ public record EngineSettings(
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
         quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, flags, beforeDeletion);
+        return new EngineSettings(
+                namespaces, namespaceLabels, skipsForbidden, quiet, shard, election, local, flags, beforeDeletion);
     }
 
     boolean has(Kind<?, ?> kind, Flag flag) {
         return flags.containsEntry(KindRef.of(kind), flag);
+    }
+
+    public LeaseScope scope() {
+        return new LeaseScope(namespaces, namespaceLabels);
+    }
+
+    /** Empty if the operator gives way to no other installation. */
+    Optional<Precedence> precedence(KubeApi api, Scheduler scheduler) {
+        if (election == null || (shard == null && !local)) {
+            return Optional.empty();
+        }
+        var names = shard == null
+                ? List.of(election.name())
+                : List.of(election.name(), shard.election().name());
+        return Optional.of(new Precedence(election, scope(), shard != null, local ? names : List.of(), api, scheduler));
     }
 
     Loop of(Kind<?, ?> kind) {

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.leader;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.JSON;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -30,8 +31,10 @@ final class LeaseClient {
     private final KubeApi api;
     private final KubeClient client;
     private final ResourceKey key;
+    private final LeaseScope scope;
 
-    LeaseClient(KubeApi api, LeaderElection election) {
+    LeaseClient(KubeApi api, LeaderElection election, LeaseScope scope) {
+        this.scope = scope;
         this.api = api;
         this.client = new KubeClient(api);
         this.key = new ResourceKey(election.namespace(), election.name());
@@ -55,6 +58,7 @@ final class LeaseClient {
         JsonObject object = lease.object().deepCopy();
         object.addProperty("apiVersion", LEASES.apiVersion());
         object.addProperty("kind", LEASES.kind());
+        scope.writeTo(object);
         var request = lease.stored()
                 ? ApiRequest.of(Method.PUT, LEASES.path(key))
                 : ApiRequest.of(Method.POST, LEASES.collection(key.namespace()));

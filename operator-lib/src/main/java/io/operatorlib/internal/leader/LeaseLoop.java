@@ -81,11 +81,20 @@ public final class LeaseLoop {
 
     public LeaseLoop(
             LeaderElection election, OperatorEnvironment environment, LeaderTask work, BooleanSupplier eligible) {
+        this(election, LeaseScope.ALL, environment, work, eligible);
+    }
+
+    public LeaseLoop(
+            LeaderElection election,
+            LeaseScope scope,
+            OperatorEnvironment environment,
+            LeaderTask work,
+            BooleanSupplier eligible) {
         this.election = election.namespace().isEmpty() ? election.namespace("default") : election;
         this.scheduler = environment.scheduler();
         this.work = work;
         this.eligible = eligible;
-        this.client = new LeaseClient(environment.kubeApi(), this.election);
+        this.client = new LeaseClient(environment.kubeApi(), this.election, scope);
         this.watch = new LeaseWatch(client);
         this.gate = scheduler.gate();
         this.me = identity();

@@ -1,23 +1,23 @@
 package io.operatorlib.internal.leader;
 
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells whether the Leases of other elections have a leader. As in an election, only this process's own clock counts: a Lease is
  * vacant if it does not exist, or has not changed for its duration. For a released Lease that is the second in which a waiting
- * replica takes it. Not thread-safe.
+ * replica takes it.
  */
 public final class OtherLeases {
     private final KubeClient client;
     private final Scheduler scheduler;
-    private final Map<ResourceKey, Seen> seen = new HashMap<>();
+    private final Map<ResourceKey, Seen> seen = new ConcurrentHashMap<>();
 
     private record Seen(Lease lease, long since) {}
 
@@ -29,16 +29,20 @@ public final class OtherLeases {
     /** Reads a Lease, and tells whether each leadership that began before this call has ended. */
     public boolean vacant(ResourceKey key) {
         long asked = scheduler.nanoTime();
-        Optional<Lease> lease = client.find(LeaseClient.LEASES, key).map(Lease::new);
-        if (lease.isEmpty()) {
-            return true;
-        }
+        return client.find(LeaseClient.LEASES, key)
+                .map(lease -> vacant(new Lease(lease), asked))
+                .orElse(true);
+    }
+
+    /** The same for a Lease from a request that began at this time. */
+    boolean vacant(Lease lease, long asked) {
+        ResourceKey key = Json.key(lease.object());
         Seen before = seen.get(key);
-        if (before == null || !before.lease().sameSpec(lease.get())) {
-            seen.put(key, new Seen(lease.get(), scheduler.nanoTime()));
+        if (before == null || !before.lease().sameSpec(lease)) {
+            seen.put(key, new Seen(lease, scheduler.nanoTime()));
             return false;
         }
-        return Duration.ofNanos(asked - before.since()).compareTo(lease.get().duration()) >= 0;
+        return Duration.ofNanos(asked - before.since()).compareTo(lease.duration()) >= 0;
     }
 
     /** Forgets all other Leases. */

@@ -43,6 +43,11 @@ public final class PodEnvironment {
         return conversion.namespace().isEmpty() ? conversion.namespace(namespace()) : conversion;
     }
 
+    /** Tells whether {@link #namespace} is only the default, as on a developer's machine. */
+    public static boolean lacksNamespace() {
+        return System.getenv().getOrDefault("POD_NAMESPACE", "").isBlank() && !Files.isRegularFile(NAMESPACE);
+    }
+
     /** The namespace of the pod, determined as in {@link #fill}. */
     public static String namespace() {
         String configured = System.getenv().getOrDefault("POD_NAMESPACE", "");

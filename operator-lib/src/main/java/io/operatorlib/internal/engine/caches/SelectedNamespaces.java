@@ -25,20 +25,26 @@ public final class SelectedNamespaces {
     private final Caches caches;
     private final @Nullable WatchSelector selector;
     private final Predicate<ResourceKey> hidden;
+    private final Predicate<ResourceKey> added;
 
     public SelectedNamespaces(Caches caches, Map<String, String> labels) {
-        this(caches, labels.isEmpty() ? null : selector(labels), key -> false);
+        this(caches, labels.isEmpty() ? null : selector(labels), key -> false, key -> false);
     }
 
-    private SelectedNamespaces(Caches caches, @Nullable WatchSelector selector, Predicate<ResourceKey> hidden) {
+    private SelectedNamespaces(
+            Caches caches,
+            @Nullable WatchSelector selector,
+            Predicate<ResourceKey> hidden,
+            Predicate<ResourceKey> added) {
         this.caches = caches;
         this.selector = selector;
         this.hidden = hidden;
+        this.added = added;
     }
 
-    /** The same namespaces, which do not {@link #contain} some of their resources. */
-    public SelectedNamespaces without(Predicate<ResourceKey> resources) {
-        return new SelectedNamespaces(caches, selector, resources);
+    /** The same namespaces, which do not {@link #contain} some of their resources, and do contain some others. */
+    public SelectedNamespaces except(Predicate<ResourceKey> without, Predicate<ResourceKey> with) {
+        return new SelectedNamespaces(caches, selector, without, with);
     }
 
     private static WatchSelector selector(Map<String, String> labels) {
@@ -87,6 +93,7 @@ public final class SelectedNamespaces {
                         || key.namespace().isEmpty()
                         || caches.of(selector)
                                 .get(new ResourceKey("", key.namespace()))
-                                .isPresent());
+                                .isPresent()
+                        || added.test(key));
     }
 }

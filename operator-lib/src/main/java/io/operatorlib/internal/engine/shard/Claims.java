@@ -21,12 +21,14 @@ import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +50,15 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>A claim names the version that was read, so of two shards one gets the resource.
  *   <li>No observation is older than a write of the former holder. Resources that arrive together share one list of each cache.
+ *   <li>A resource that its holder may still be reconciling arrives after the duration of a Lease: if a user has removed the
+ *       claim, or the holder has got a leader during the claim.
+ *   <li>A deleted resource that no shard claims for that time returns to the shard that released it, for its cleanup.
  * </ul>
  *
  * <h2>Limits</h2>
  *
- * <p>One thread claims, one resource after the other. A resource whose claim a user has removed is taken without waiting for
- * its former holder.
+ * <p>One thread claims, one resource after the other. A shard learns from its watch that it has lost a claim,
+ * so the wait does not cover a watch that lags for longer.
  */
 public final class Claims {
     private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
@@ -76,17 +81,25 @@ public final class Claims {
     private final Map<ObjectRef, Candidate> candidates = new LinkedHashMap<>();
     private final Set<ObjectRef> unexamined = new LinkedHashSet<>(); // guarded by candidates
     private final Set<ObjectRef> arriving = ConcurrentHashMap.newKeySet();
+    private final Map<ObjectRef, Long> notBefore = new HashMap<>();
+    private final Map<ObjectRef, LeftOver> leftOvers = new LinkedHashMap<>(); // guarded by candidates
+
+    /** When resources have left this shard's cache, the oldest first. */
+    private final Map<ObjectRef, Long> recentlyHeld = new LinkedHashMap<>(); // guarded by candidates
+
     private volatile Runnable removeGauge = () -> {};
     private volatile boolean stopped;
     private String problem = "";
 
     /** @param holder the Lease of the shard that holds it */
     private record Candidate(
-            ObjectRef resource, String version, @Nullable ResourceKey holder, boolean hasHistory) {
+            ObjectRef resource, String version, @Nullable ResourceKey holder, boolean hasHistory, boolean hasLabel) {
         boolean isNew() {
             return holder == null && !hasHistory;
         }
     }
+
+    private record LeftOver(String version, long due) {}
 
     public Claims(
             ShardSettings shard,
@@ -114,6 +127,11 @@ public final class Claims {
         for (String namespace : watched.isEmpty() || !kind.namespaced() ? List.of("") : watched) {
             informers.add(new Informer(
                     client, scheduler, shard.candidates(kind, namespace), List.of(change -> changed(kind, change))));
+            informers.add(new Informer(
+                    client,
+                    scheduler,
+                    shard.released(kind, namespace),
+                    List.of(change -> releasedChanged(kind, change))));
         }
     }
 
@@ -128,7 +146,6 @@ public final class Claims {
                 .register(meters);
         removeGauge = () -> meters.remove(gauge);
         informers.forEach(Informer::start);
-        boolean unused = vacant(shard.unshardedLease()); // its duration passes while this replica waits for its own
     }
 
     private long waitingInSelectedNamespaces() {
@@ -142,7 +159,7 @@ public final class Claims {
 
     private int waiting() {
         synchronized (candidates) {
-            return candidates.size() + arriving.size();
+            return candidates.size() + arriving.size() + leftOvers.size();
         }
     }
 
@@ -171,19 +188,50 @@ public final class Claims {
             return null;
         }
         return new Candidate(
-                resource, stored.resourceVersion(), shard.holder(json).orElse(null), shard.hasHistory(json));
+                resource,
+                stored.resourceVersion(),
+                shard.format().holder(json).orElse(null),
+                shard.hasHistory(json),
+                shard.format().hasLabel(json));
     }
 
-    /** Waits while an installation without shards leads. It reconciles all resources, and knows no claims. */
-    public void awaitUnsharded() throws InterruptedException {
-        for (int tries = 1; !stopped && !vacant(shard.unshardedLease()); tries++) {
-            if (tries == 2) {
-                LOG.warn(
-                        "the shard waits until the operator without shards has stopped lease={}",
-                        shard.unshardedLease());
+    private void releasedChanged(KindRef kind, Change change) {
+        var resource = new ObjectRef(kind, change.key());
+        StoredObject after = change.after();
+        long due = scheduler.nanoTime() + leaseNanos();
+        synchronized (candidates) {
+            LeftOver known = leftOvers.remove(resource);
+            if (after != null && shard.isLeftOver(after)) {
+                leftOvers.put(resource, new LeftOver(after.resourceVersion(), known == null ? due : known.due()));
             }
-            scheduler.sleep(AGAIN);
         }
+        gate.open();
+    }
+
+    /** Receives the changes of the resources that this shard holds. It need not wait for itself when it claims one again. */
+    public void heldChanged(KindRef kind, Change change) {
+        StoredObject before = change.before();
+        if (before == null || change.after() != null || !shard.selector().matches(before.remains())) {
+            return;
+        }
+        var resource = new ObjectRef(kind, change.key());
+        long now = scheduler.nanoTime();
+        synchronized (candidates) {
+            forgetFormerlyHeld(now);
+            recentlyHeld.remove(resource);
+            recentlyHeld.put(resource, now);
+        }
+    }
+
+    private void forgetFormerlyHeld(long now) {
+        var times = recentlyHeld.values().iterator();
+        while (times.hasNext() && now - times.next() > leaseNanos()) {
+            times.remove();
+        }
+    }
+
+    private long leaseNanos() {
+        return shard.unsharded().duration().toNanos();
     }
 
     /** Tells whether the controllers must not see a resource yet. */
@@ -196,16 +244,23 @@ public final class Claims {
      * are not listed.
      *
      * @param arrived receives the resources that the controllers may see now
+     * @param mayClaim asks whether the operator without shards is still absent; it waits only for claims that it has seen
      */
-    public void run(Consumer<ObjectRef> arrived) {
+    public void run(Consumer<ObjectRef> arrived, BooleanSupplier mayClaim) {
         try {
             long nextRound = scheduler.nanoTime();
             while (!stopped) {
                 long ticket = gate.ticket();
-                takeUnexamined().stream().filter(Candidate::isNew).forEach(this::claim);
+                var fresh = takeUnexamined().stream().filter(Candidate::isNew).toList();
+                if (!fresh.isEmpty() && mayClaim.getAsBoolean()) {
+                    fresh.forEach(this::claim);
+                }
                 long began = scheduler.nanoTime();
                 if (waiting() > 0 && began - nextRound >= 0) {
-                    claimAll();
+                    if (mayClaim.getAsBoolean()) {
+                        claimAll();
+                        claimLeftOvers();
+                    }
                     admit(arrived);
                     long ended = scheduler.nanoTime();
                     nextRound = ended + Math.max(AGAIN.toNanos(), ended - began);
@@ -236,13 +291,40 @@ public final class Claims {
             all = List.copyOf(candidates.values());
         }
         var vacancies = new LinkedHashMap<ResourceKey, Boolean>();
+        var tried = new ArrayList<Candidate>();
         for (Candidate candidate : all) {
             ResourceKey holder = candidate.holder();
             if (holder == null || vacancies.computeIfAbsent(holder, this::vacant)) {
                 claim(candidate);
+                tried.add(candidate);
+            }
+        }
+        // a leader that was elected meanwhile may have listed its resources before these claims
+        vacancies.replaceAll((holder, wasVacant) -> wasVacant && vacant(holder));
+        long later = scheduler.nanoTime() + leaseNanos();
+        for (Candidate candidate : tried) {
+            ResourceKey holder = candidate.holder();
+            boolean stoppedThere = holder == null ? candidate.hasLabel() : vacancies.getOrDefault(holder, false);
+            if (!stoppedThere && arriving.contains(candidate.resource())) {
+                notBefore.put(candidate.resource(), later);
             }
         }
         leases.retain(vacancies.keySet());
+    }
+
+    private void claimLeftOvers() {
+        Map<ObjectRef, LeftOver> all;
+        synchronized (candidates) {
+            all = new LinkedHashMap<>(leftOvers);
+        }
+        long now = scheduler.nanoTime();
+        all.forEach((resource, left) -> {
+            if (!stopped && now - left.due() >= 0 && writeClaim(resource, left.version(), false, shard.name())) {
+                synchronized (candidates) {
+                    leftOvers.remove(resource, left);
+                }
+            }
+        });
     }
 
     private boolean vacant(ResourceKey lease) {
@@ -256,32 +338,38 @@ public final class Claims {
 
     private void claim(Candidate candidate) {
         ObjectRef resource = candidate.resource();
-        if (stopped || !namespaces.contain(resource.key())) {
-            return;
+        if (!stopped
+                && namespaces.contain(resource.key())
+                && writeClaim(resource, candidate.version(), candidate.isNew(), "")) {
+            synchronized (candidates) {
+                candidates.remove(resource, candidate);
+            }
         }
+    }
+
+    /** Returns false if the claim of this version has to be tried again. */
+    private boolean writeClaim(ObjectRef resource, String version, boolean isNew, String releasedBy) {
         // before the request: its event can be faster than its reply, and the reply can get lost
-        boolean added = !candidate.isNew() && arriving.add(resource);
+        boolean added = !isNew && arriving.add(resource);
         try {
-            client.mergePatch(resource.kind(), resource.key(), shard.claim(candidate.version()), fieldManager);
-            done(candidate);
+            client.mergePatch(
+                    resource.kind(),
+                    resource.key(),
+                    shard.format().patch(version, shard.name(), releasedBy),
+                    fieldManager);
+            return true;
         } catch (ApiException e) {
             if (added && e.code() < 500 && !e.conflict()) { // a conflict may be with an earlier claim of this shard
                 arriving.remove(resource);
             }
             if (e.conflict() || e.notFound()) {
-                done(candidate); // an event brings the newer version
-            } else {
-                failed("cannot claim a " + resource.kind().kind() + ": " + e.getMessage());
+                return true; // an event brings the newer version
             }
+            failed("cannot claim a " + resource.kind().kind() + ": " + e.getMessage());
         } catch (KubeApi.NoReplyException | LeadershipLostException | IncompleteCrdException e) {
             failed("cannot claim a " + resource.kind().kind() + ": " + e.getMessage());
         }
-    }
-
-    private void done(Candidate candidate) {
-        synchronized (candidates) {
-            candidates.remove(candidate.resource(), candidate);
-        }
+        return false;
     }
 
     private void failed(String why) {
@@ -292,15 +380,23 @@ public final class Claims {
     }
 
     private void admit(Consumer<ObjectRef> arrived) throws InterruptedException {
-        if (arriving.isEmpty()) {
+        long now = scheduler.nanoTime();
+        synchronized (candidates) {
+            forgetFormerlyHeld(now);
+            notBefore
+                    .entrySet()
+                    .removeIf(wait -> now - wait.getValue() >= 0 || recentlyHeld.containsKey(wait.getKey()));
+        }
+        var all = arriving.stream()
+                .filter(resource -> !notBefore.containsKey(resource))
+                .sorted(Comparator.comparing(ObjectRef::toString))
+                .toList();
+        if (all.isEmpty()) {
             return;
         }
         readiness.catchUp(() -> !stopped);
         if (!stopped) {
-            var all = arriving.stream()
-                    .sorted(Comparator.comparing(ObjectRef::toString))
-                    .toList();
-            arriving.clear();
+            all.forEach(arriving::remove);
             all.forEach(arrived);
             LOG.info("resources have entered the shard shard={} resources={}", shard.name(), all.size());
         }

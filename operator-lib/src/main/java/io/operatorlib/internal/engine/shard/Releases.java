@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Releases the resources that a shard holds and no longer selects. They are still in its cache, which selects by the claim.
  *
  * <p><b>Guarantees.</b> A resource is released only in a version at which each controller of its kind has stopped, with no
- * reconcile running and no write pending. The reconciler is not called for it, so nothing is cleaned up.
+ * reconcile running and no write pending. The reconciler is not called for it, so nothing is cleaned up. One that
+ * {@link Claims} has taken back for its cleanup stays.
  */
 public final class Releases {
     private static final Logger LOG = LoggerFactory.getLogger(Releases.class);
@@ -57,7 +58,7 @@ public final class Releases {
         var resource = new ObjectRef(kind, attempt.key());
         Optional<String> version = caches.of(kind)
                 .get(attempt.key())
-                .filter(stored -> !shard.selector().matches(stored.json()))
+                .filter(stored -> !shard.selector().matches(stored.json()) && !shard.isLeftOver(stored))
                 .map(StoredObject::resourceVersion);
         if (version.isEmpty()) {
             resume(resource, controller);
@@ -85,7 +86,8 @@ public final class Releases {
     private End release(ObjectRef resource, String version, ReconcileAttempt attempt) {
         attempt.begin("Release from the shard");
         try {
-            client.mergePatch(resource.kind(), resource.key(), shard.release(version), fieldManager);
+            client.mergePatch(
+                    resource.kind(), resource.key(), shard.format().patch(version, "", shard.name()), fieldManager);
             LOG.info("a resource has left the shard shard={} object={}", shard.name(), resource);
             return new End.Gone();
         } catch (ApiException e) {

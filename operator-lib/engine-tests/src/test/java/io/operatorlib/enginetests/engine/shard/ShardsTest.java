@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -198,13 +199,13 @@ class ShardsTest {
     }
 
     @Test
-    void aResourceThatNoShardSelectsKeepsItsFinalizerUntilOneDoes() {
+    void aDeletedResourceIsFirstLeftToTheShardThatSelectsIt() {
         world.greet("hello", "one");
         start("rest", REST);
         world.settle("hello");
         move("hello", "tokyo");
         world.deleteGreeting("hello");
-        world.sim.pass(MINUTE);
+        world.sim.pass(Duration.ofSeconds(5));
         assertThat(holder("hello")).isEmpty();
         assertThat(accounts).containsExactly("hello");
 
@@ -212,6 +213,7 @@ class ShardsTest {
         world.sim.eventually(
                 World.SOON, "it is gone", () -> world.greeting("hello").isEmpty());
         assertThat(accounts).isEmpty();
+        assertThat(reconciles).last().isEqualTo("east hello");
     }
 
     @Test
@@ -296,6 +298,44 @@ class ShardsTest {
         world.settle("hello");
         world.patchGreeting("hello", "{'metadata':{'labels':null,'annotations':null}}");
         assertTakenOverBy("rest");
+    }
+
+    @Test
+    void aMoveThatAlsoRemovesTheClaimRepeatsNoRunningAction() {
+        startBoth();
+        actionTime = Duration.ofSeconds(8);
+        edit();
+        world.sim.pass(Duration.ofSeconds(2));
+
+        world.patchGreeting("hello", "{'metadata':{'labels':{'region':'tokyo','" + HELD + "':null}}}");
+
+        assertTakenOverBy("east");
+    }
+
+    @Test
+    void aShardThatComesBackWhileItsResourceIsClaimedRepeatsNoAction() {
+        var rest = startBoth().get(1);
+        edit();
+        assertTakenOverBy("rest");
+        rest.crash();
+        accounts.clear();
+        actionTime = Duration.ofSeconds(8);
+        world.delete("/apis/coordination.k8s.io/v1/namespaces/default/leases/greeter-rest");
+        var all = start("all", Shard.named("all").withLabels("!never"));
+        var slow = new ApiFault.Delay(Duration.ofSeconds(3));
+        var foundVacant = new AtomicBoolean();
+        world.server.observe(request -> {
+            if (request.toString().contains("greeter-rest") && !foundVacant.getAndSet(true)) {
+                all.begin(slow);
+            }
+        });
+        world.sim.eventually(World.SOON, "the holder's Lease is read", foundVacant::get);
+        world.sim.pass(Duration.ofMillis(200));
+        assertThat(holder("hello")).as("the claim is on its way").isEqualTo("rest");
+        all.end(slow);
+        start("again", REST);
+
+        assertTakenOverBy("all");
     }
 
     @Test

@@ -35,6 +35,11 @@ rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [list, patch]
+  # the deletion of a watched namespace, in which the operator has finalizers to remove
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: {{ append .Values.watchNamespaces .Release.Namespace | uniq | toJson }}
+    verbs: [get, list, watch]
 {{- else }}
 {{- include "etcd-operator.rules" . }}
   # the zones of members, and whether there is a better node for one; an installation for some namespaces goes without

@@ -7,6 +7,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.ServedOperator;
+import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.CrdRegistration;
@@ -115,12 +116,19 @@ abstract class OperatorParts {
                 shard == null ? "" : shard.name(),
                 namespaces(),
                 election != null,
+                !finalizing().isEmpty(),
                 port(),
                 conversion().orElse(null),
                 crds(),
                 policy(),
                 watched -> placed.withNamespaces(watched).permissions(),
                 installation().settings());
+    }
+
+    private List<Controller<?, ?>> finalizing() {
+        return controllers().stream()
+                .filter(each -> each.kind().namespaced() && !each.finalizers().isEmpty())
+                .toList();
     }
 
     String rbacManifests() {
@@ -183,6 +191,7 @@ abstract class OperatorParts {
         requireWebhookServer();
         EngineSettings settings = engineSettingsInPod(); // throws before anything has started
         LeaderElection here = electionInPod();
+        ShardSettings shard = settings.shard();
         String pod = System.getenv().getOrDefault("POD_IP", "");
         int open = Math.max(port(), 0);
         return ServedOperator.start(
@@ -195,7 +204,11 @@ abstract class OperatorParts {
                         skipsForbidden(),
                         conversion().map(PodEnvironment::fill),
                         new AdmissionRules(name(), admission(), namespaces(), namespaceLabels()),
-                        crds()),
+                        crds(),
+                        new CleanupAccess.Settings(
+                                OperatorDefinition.instance(name(), shard == null ? "" : shard.name()),
+                                namespaces(),
+                                finalizing())),
                 environment);
     }
 

@@ -9,6 +9,7 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.access.AccessCheck;
+import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
@@ -39,6 +40,7 @@ public final class ServedOperator implements RunningOperator {
     private final AccessCheck access;
     private final ThreadDeaths threads;
     private final Scheduler.Task checking;
+    private final Optional<Scheduler.Task> cleanup;
     private final Optional<ConversionWebhookManager> webhook;
     private @Nullable HealthServer http;
 
@@ -53,6 +55,7 @@ public final class ServedOperator implements RunningOperator {
      * @param conversion the webhook server, if there is one
      * @param admission the admission webhooks on that server
      * @param crds the CRDs of the operator
+     * @param cleanup what has to be cleaned up when a watched namespace is deleted
      */
     public record Settings(
             InetSocketAddress address,
@@ -62,7 +65,8 @@ public final class ServedOperator implements RunningOperator {
             boolean skipsForbidden,
             Optional<ConversionServer> conversion,
             AdmissionRules admission,
-            List<Crd> crds) {}
+            List<Crd> crds,
+            CleanupAccess.Settings cleanup) {}
 
     /** Starts the engine. */
     @FunctionalInterface
@@ -75,11 +79,13 @@ public final class ServedOperator implements RunningOperator {
             AccessCheck access,
             ThreadDeaths threads,
             Scheduler.Task checking,
+            Optional<Scheduler.Task> cleanup,
             Optional<ConversionWebhookManager> webhook) {
         this.engine = engine;
         this.access = access;
         this.threads = threads;
         this.checking = checking;
+        this.cleanup = cleanup;
         this.webhook = webhook;
     }
 
@@ -110,6 +116,7 @@ public final class ServedOperator implements RunningOperator {
                 access,
                 threads,
                 access.start(),
+                CleanupAccess.start(kube, threads, settings.cleanup()),
                 webhook);
         if (settings.http()) {
             try {
@@ -159,6 +166,7 @@ public final class ServedOperator implements RunningOperator {
         try {
             return engine.stop(atMost);
         } finally {
+            cleanup.ifPresent(Scheduler.Task::interrupt);
             webhook.ifPresent(ConversionWebhookManager::close);
         }
     }

@@ -105,7 +105,7 @@ public final class AccessCheck {
         var refused = new ArrayList<String>();
         for (RequiredPermission permission : some) {
             for (String namespace : permission.places(namespaces)) {
-                if (!granted(permission, namespace)) {
+                if (!awaitAnswer(client, scheduler, permission, namespace)) {
                     refused.add(permission + (namespace.isEmpty() ? "" : " in " + namespace));
                 }
             }
@@ -113,7 +113,9 @@ public final class AccessCheck {
         return refused;
     }
 
-    private boolean granted(RequiredPermission permission, String namespace) throws InterruptedException {
+    /** Asks the API server until it answers or refuses. */
+    static boolean awaitAnswer(KubeClient client, Scheduler scheduler, RequiredPermission permission, String namespace)
+            throws InterruptedException {
         while (true) {
             try {
                 return isGranted(client, permission, namespace);

@@ -127,6 +127,7 @@ public final class HelmChart {
         fields.put("fixedNamespace", operator.fixedNamespace());
         fields.put("watchesAll", operator.namespaces().isEmpty());
         fields.put("leaderElection", operator.elected());
+        fields.put("finalizes", operator.finalizes());
         fields.put("rulesForAllNamespaces", InstallRules.of(operator, true).fields());
         fields.put("rulesForSomeNamespaces", InstallRules.of(operator, false).fields());
         fields.put("account", objects.account());

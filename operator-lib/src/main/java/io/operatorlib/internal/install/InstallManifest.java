@@ -2,6 +2,7 @@ package io.operatorlib.internal.install;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The install manifest of an operator, in the order in which its objects can be created. */
 public final class InstallManifest {
@@ -87,10 +89,38 @@ public final class InstallManifest {
         String name = operator.instance();
         // installations in different namespaces must not share a binding; no name or namespace has a dot
         String unique = options.namespace().equals(operator.name()) ? name : name + "." + options.namespace();
+        // the operator does not outlast its own namespace
+        var outlasted = options.watched().stream()
+                .filter(each -> !each.equals(options.namespace()))
+                .toList();
+        if (operator.finalizes() && !options.watched().isEmpty()) {
+            var known = Stream.concat(outlasted.stream(), Stream.of(options.namespace()))
+                    .toList();
+            JsonObject rule =
+                    InstallObjects.tree("{apiGroups: [\"\"], resources: [namespaces], verbs: [get, list, watch]}");
+            rules.cluster().add(Json.with(rule, "resourceNames", Json.array(known)));
+        }
         addRole("", unique, rules.cluster());
         addRole(options.namespace(), name, rules.own());
         options.watched().forEach(namespace -> addRole(namespace, unique + "-watched", rules.watched()));
         rules.elsewhere().forEach((namespace, there) -> addRole(namespace, unique + "-extra", there));
+        if (operator.finalizes() && !outlasted.isEmpty()) {
+            addCleanupRole(unique + "-cleanup", rules.watched().deepCopy(), outlasted);
+        }
+    }
+
+    /** See {@link CleanupAccess}. The ClusterRole is bound only in these namespaces. */
+    private void addCleanupRole(String name, JsonArray rules, List<String> namespaces) {
+        String bindings = "apiGroups: [rbac.authorization.k8s.io]\nresources: [rolebindings]\n";
+        rules.add(InstallObjects.tree(bindings + "verbs: [list]"));
+        rules.add(InstallObjects.tree(bindings + "resourceNames: [\"" + name + "\"]\nverbs: [patch]"));
+        add("", Json.with(InstallObjects.object(RBAC, "ClusterRole", name), "rules", rules));
+        for (String namespace : namespaces) {
+            JsonObject binding = binding("RoleBinding", "ClusterRole", name);
+            Json.object(binding, "metadata")
+                    .add("labels", InstallObjects.entry(CleanupAccess.NAME, operator.instance()));
+            add(namespace, binding);
+        }
     }
 
     private void addRole(String namespace, String name, JsonArray rules) {
@@ -99,13 +129,17 @@ public final class InstallManifest {
         }
         String kind = namespace.isEmpty() ? "ClusterRole" : "Role";
         add(namespace, Json.with(InstallObjects.object(RBAC, kind, name), "rules", rules));
-        JsonObject binding = InstallObjects.object(RBAC, kind + "Binding", name);
+        add(namespace, binding(kind + "Binding", kind, name));
+    }
+
+    private JsonObject binding(String kind, String roleKind, String name) {
+        JsonObject binding = InstallObjects.object(RBAC, kind, name);
         String references = """
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: %s, name: "%s"}
                 subjects: [{kind: ServiceAccount, name: "%s", namespace: "%s"}]
-                """.formatted(kind, name, operator.instance(), options.namespace());
+                """.formatted(roleKind, name, operator.instance(), options.namespace());
         binding.asMap().putAll(InstallObjects.tree(references).asMap());
-        add(namespace, binding);
+        return binding;
     }
 
     private void add(String namespace, JsonObject object) {

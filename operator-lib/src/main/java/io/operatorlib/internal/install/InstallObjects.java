@@ -173,7 +173,7 @@ final class InstallObjects {
         return Json.with(new JsonObject(), "matchLabels", entry("app", operator.instance()));
     }
 
-    private static JsonObject entry(String key, String value) {
+    static JsonObject entry(String key, String value) {
         return Json.with(new JsonObject(), key, new JsonPrimitive(value));
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param shard the name of its shard; empty if it is none
  * @param namespaces the namespaces that its code watches; none means all
  * @param elected whether its replicas elect a leader
+ * @param finalizes whether it keeps finalizers on namespaced resources
  * @param httpPort the port of its probes; not positive if it has no fixed one
  * @param permissions what it needs to watch the given namespaces, if it runs in {@link #OWN_NAMESPACE}
  */
@@ -24,6 +25,7 @@ public record OperatorDefinition(
         String shard,
         List<String> namespaces,
         boolean elected,
+        boolean finalizes,
         int httpPort,
         @Nullable ConversionServer webhook,
         List<Crd> crds,
@@ -46,7 +48,7 @@ public record OperatorDefinition(
         return instance(name, shard);
     }
 
-    private static String instance(String name, String shard) {
+    public static String instance(String name, String shard) {
         return shard.isEmpty() ? name : name + "-" + shard;
     }
 

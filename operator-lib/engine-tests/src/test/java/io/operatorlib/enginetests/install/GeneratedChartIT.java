@@ -6,10 +6,13 @@ import static io.operatorlib.enginetests.install.Operators.container;
 import static io.operatorlib.enginetests.install.Operators.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.Controller;
 import io.operatorlib.Operator;
+import io.operatorlib.Plan;
 import io.operatorlib.Shard;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +64,9 @@ class GeneratedChartIT {
         assertSame(helm, FULL.shard(Shard.named("east").withLabels("a")), "-n web", "--skip-crds");
         assertSame(
                 helm,
-                FULL,
+                FULL.controller(Controller.of(Websites.V2)
+                        .finalizer("example.com/dns")
+                        .reconcile(seen -> Plan.withoutStatus())),
                 "-n on --set-string watchNamespaces={on,123},image=b:2,env[0].name=TEXT,env[0].value=no",
                 "--skip-crds --namespace=on --watch=on,123 --image=b:2 --env=TEXT=no");
         run(helm, 0, "lint --strict .");

@@ -5,6 +5,13 @@
 {{- /* installations in different namespaces must not share a binding */}}
 {{- $unique := eq .Release.Namespace $operator.name | ternary $name (print $name "." .Release.Namespace) }}
 
+{{- /* the operator does not outlast its own namespace */}}
+{{- $outlasted := without (.Values.watchNamespaces | default list) .Release.Namespace }}
+{{- if and $operator.finalizes .Values.watchNamespaces }}
+{{- $rule := dict "apiGroups" (list "") "resources" (list "namespaces") "verbs" (list "get" "list" "watch") }}
+{{- $_ := set $rules "cluster" (append $rules.cluster (set $rule "resourceNames" (append $outlasted .Release.Namespace))) }}
+{{- end }}
+
 {{- $roles := list (dict "name" $unique "rules" $rules.cluster) }}
 {{- $roles = append $roles (dict "namespace" .Release.Namespace "name" $name "rules" $rules.own) }}
 {{- range .Values.watchNamespaces }}
@@ -30,6 +37,37 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: {{ $kind }}
   name: {{ quote .name }}
+subjects:
+- kind: ServiceAccount
+  name: {{ quote $name }}
+  namespace: {{ quote $.Release.Namespace }}
+{{- end }}
+{{- end }}
+
+{{- /* The operator keeps this binding while it cleans up in a namespace that is being deleted. */}}
+{{- if and $operator.finalizes $outlasted }}
+{{- $cleanup := print $unique "-cleanup" | quote }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $cleanup }}
+rules: {{- toYaml $rules.watched | nindent 0 }}
+- {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [list]}
+- {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], resourceNames: [{{ $cleanup }}], verbs: [patch]}
+{{- range $outlasted }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $cleanup }}
+  namespace: {{ quote . }}
+  labels:
+    operatorlib.io/cleanup: {{ quote $name }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $cleanup }}
 subjects:
 - kind: ServiceAccount
   name: {{ quote $name }}

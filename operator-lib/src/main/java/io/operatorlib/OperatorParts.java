@@ -119,6 +119,7 @@ abstract class OperatorParts {
                 !finalizing().isEmpty(),
                 port(),
                 conversion().orElse(null),
+                !admission().isEmpty(),
                 crds(),
                 policy(),
                 watched -> placed.withNamespaces(watched).permissions(),

@@ -27,7 +27,7 @@ final class TwoReplicas {
                         LeaderElection.lease("greeting-operator").namespace("greetings"), "greetings:greeting-operator")
                 .fencing("", "configmaps")
                 .fencing("demo.operatorlib.io", "greetings", "greetings/status")
-                .manifest();
+                .yaml();
     }
     // endregion
 

@@ -134,6 +134,7 @@ public final class HelmChart {
         fields.put("deployment", deployment);
         fields.put("budget", objects.budget());
         fields.put("namespacedObjects", objects.others());
+        fields.put("webhookConfigurations", objects.webhookConfigurations());
         fields.put("clusterObjects", operator.settings().clusterObjects());
         return KubeYaml.write(fields);
     }

@@ -67,6 +67,7 @@ public final class InstallManifest {
         add(namespace, objects.account());
         addRoles();
         operator.settings().clusterObjects().forEach(object -> add("", object));
+        objects.webhookConfigurations().forEach(object -> add("", object));
         objects.others().forEach(object -> add(namespace, object));
         JsonObject deployment = objects.deployment();
         if (!options.watched().isEmpty()) {

@@ -6,7 +6,10 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.pods.TemplateMerge;
+import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionService;
 import io.operatorlib.internal.yaml.YamlReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -154,19 +157,43 @@ final class InstallObjects {
     /** The other objects of the operator's namespace. */
     List<JsonObject> others() {
         return Stream.concat(
-                        Stream.ofNullable(operator.webhook()).map(this::service),
+                        Stream.ofNullable(operator.webhook()).flatMap(this::services),
                         operator.settings().namespacedObjects().stream().map(JsonObject::deepCopy))
                 .toList();
     }
 
-    private JsonObject service(ConversionServer webhook) {
+    /** Without webhooks, which the operator adds with its certificate. They are installed so that they are uninstalled. */
+    List<JsonObject> webhookConfigurations() {
+        ConversionServer webhook = operator.webhook();
+        var configurations = new ArrayList<JsonObject>();
+        if (webhook != null && operator.admits()) {
+            for (AdmissionPhase phase : AdmissionPhase.values()) {
+                JsonObject empty =
+                        object(phase.kind().apiVersion(), phase.kind().kind(), operator.name());
+                Json.object(empty, "metadata")
+                        .add("annotations", entry(AdmissionService.ANNOTATION, AdmissionService.nameFor(webhook)));
+                configurations.add(empty);
+            }
+        }
+        return configurations;
+    }
+
+    private Stream<JsonObject> services(ConversionServer webhook) {
+        JsonObject first = service(webhook.service(), !webhook.conversions().isEmpty());
+        String second = AdmissionService.nameFor(webhook);
+        return operator.admits() && !second.equals(webhook.service())
+                ? Stream.of(first, service(second, false))
+                : Stream.of(first);
+    }
+
+    private JsonObject service(String name, boolean converts) {
         JsonObject spec = tree("ports: [{name: webhook, port: 443, targetPort: webhook}]");
         spec.add("selector", entry(operator.shard().isEmpty() ? "app" : ALL_SHARDS, operator.name()));
-        if (!webhook.conversions().isEmpty()) {
+        if (converts) {
             // a replica is ready only after the API server has had an object converted
             spec.addProperty("publishNotReadyAddresses", true);
         }
-        return Json.with(object("v1", "Service", webhook.service()), "spec", spec);
+        return Json.with(object("v1", "Service", name), "spec", spec);
     }
 
     private JsonObject selector() {

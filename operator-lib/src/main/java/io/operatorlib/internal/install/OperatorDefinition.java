@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param elected whether its replicas elect a leader
  * @param finalizes whether it keeps finalizers on namespaced resources
  * @param httpPort the port of its probes; not positive if it has no fixed one
+ * @param admits whether it has admission webhooks
  * @param permissions what it needs to watch the given namespaces, if it runs in {@link #OWN_NAMESPACE}
  */
 public record OperatorDefinition(
@@ -28,6 +29,7 @@ public record OperatorDefinition(
         boolean finalizes,
         int httpPort,
         @Nullable ConversionServer webhook,
+        boolean admits,
         List<Crd> crds,
         CrdPolicy crdPolicy,
         Function<List<String>, RequiredPermissions> permissions,

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Names;
 import java.util.ArrayDeque;
@@ -31,6 +32,10 @@ public record AdmissionRules(
     private static final String SPEC_CHANGES =
             "request.operation != 'UPDATE' || has(object.spec) != has(oldObject.spec)"
                     + " || (has(object.spec) && object.spec != oldObject.spec)";
+
+    /** A replica becomes ready only after its {@link ConversionProbe}, which is never stored. */
+    private static final String PROBE = "has(request.dryRun) && request.dryRun && has(object.metadata.annotations) && '"
+            + ConversionReviews.PROBE + "' in object.metadata.annotations";
 
     private static final String CONDITION = "spec-changes";
     private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
@@ -115,7 +120,7 @@ public record AdmissionRules(
     private JsonObject entry(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
         var condition = new JsonObject();
         condition.addProperty("name", CONDITION);
-        condition.addProperty("expression", SPEC_CHANGES);
+        condition.addProperty("expression", "(" + SPEC_CHANGES + ") && !(" + PROBE + ")");
         var entry = new JsonObject();
         entry.addProperty("name", phase.nameOf(webhook));
         entry.add("clientConfig", clientConfig);

@@ -12,8 +12,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +35,16 @@ final class AdmissionSync {
     private final KubeClient client;
     private final AdmissionRules rules;
     private final ConversionServer server;
+    private final AdmissionService services;
+    private final Set<AdmissionPhase> fromManifest = EnumSet.noneOf(AdmissionPhase.class);
     private volatile boolean registered;
     private volatile String problem = "";
 
-    AdmissionSync(KubeApi kube, AdmissionRules rules, ConversionServer server) {
+    AdmissionSync(KubeApi kube, AdmissionRules rules, ConversionServer server, AdmissionService services) {
         this.client = new KubeClient(kube);
         this.rules = rules;
         this.server = server;
+        this.services = services;
     }
 
     boolean hasWebhooks() {
@@ -77,11 +82,18 @@ final class AdmissionSync {
                             + other.get() + ": delete it, or give this operator another name");
                     return false;
                 }
-                JsonObject config = clientConfig(phase, bundle);
+                if (fromManifest.remove(phase) && live.isEmpty()) {
+                    trusted = false;
+                    continue; // if this is an uninstallation, the permissions are gone at the next check
+                }
+                JsonObject found = live.orElseGet(JsonObject::new);
+                if (Json.object(found, "metadata", "annotations").has(AdmissionService.ANNOTATION)) {
+                    fromManifest.add(phase);
+                }
+                JsonObject config = clientConfig(phase, services.choose(found), bundle);
                 trusted &= live.filter(present -> trusts(present, Json.text(config, "caBundle")))
                         .isPresent();
-                JsonObject wanted = AdmissionRules.withAdditions(
-                        rules.configuration(phase, config), live.orElseGet(JsonObject::new));
+                JsonObject wanted = AdmissionRules.withAdditions(rules.configuration(phase, config), found);
                 if (live.isEmpty() || !same(live.get(), wanted)) {
                     writes.add(() -> write(phase.kind(), key, live, wanted));
                 }
@@ -140,12 +152,12 @@ final class AdmissionSync {
                                         field.getValue(), present.get(i).get(field.getKey()))));
     }
 
-    private JsonObject clientConfig(AdmissionPhase phase, String bundle) {
+    private JsonObject clientConfig(AdmissionPhase phase, String serviceName, String bundle) {
         var config = new JsonObject();
         if (server.url().isEmpty()) {
             var service = new JsonObject();
             service.addProperty("namespace", server.namespace());
-            service.addProperty("name", server.service());
+            service.addProperty("name", serviceName);
             service.addProperty("path", phase.path());
             service.addProperty("port", ConversionWebhookManager.SERVICE_PORT);
             config.add("service", service);

@@ -81,6 +81,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
     private final WebhookReplicas replicas;
     private final ServedVersions versions;
     private final AdmissionSync admission;
+    private final AdmissionService admissionService;
     private final WebhookListener server;
     private final Scheduler.Gate gate;
     private final Scheduler.Task task;
@@ -113,14 +114,17 @@ public final class ConversionWebhookManager implements AutoCloseable {
                 kube,
                 new ResourceKey(settings.namespace(), settings.secret()),
                 settings.certificatesFromElsewhere(),
-                new CertificateRotation(names(settings), settings.authorityValidity(), settings.servingValidity()));
+                new CertificateRotation(
+                        names(settings, rules), settings.authorityValidity(), settings.servingValidity()));
         List<Crd> converted =
                 crds.stream().filter(crd -> converts(settings, crd)).toList();
         this.caBundles = new CaBundleSync(kube, converted, settings.secret());
         this.versions = new ServedVersions(kube, converted, settings.conversions(), settings.secret());
         this.replicas = new WebhookReplicas(kube, settings);
         this.probe = new ConversionProbe(kube, settings, versions);
-        this.admission = new AdmissionSync(kube, rules, settings);
+        this.admissionService =
+                new AdmissionService(settings, scheduler, pace.look().plus(pace.heard()));
+        this.admission = new AdmissionSync(kube, rules, settings, admissionService);
         var answers = new HashMap<String, UnaryOperator<String>>();
         answers.put(ConversionServer.PATH, ConversionReviews.of(settings.conversions())::answer);
         var reviews = new AdmissionReviews(rules.webhooks());
@@ -164,12 +168,13 @@ public final class ConversionWebhookManager implements AutoCloseable {
         });
     }
 
-    private static Set<String> names(ConversionServer settings) {
+    private static Set<String> names(ConversionServer settings, AdmissionRules rules) {
         if (!settings.url().isEmpty()) {
             return Set.of(URI.create(settings.url()).getHost());
         }
         String name = settings.service() + "." + settings.namespace() + ".svc";
-        return Set.of(name, name + ".cluster.local");
+        String forAdmission = rules.webhooks().isEmpty() ? name : AdmissionService.hostFor(settings);
+        return Set.copyOf(List.of(name, name + ".cluster.local", forAdmission));
     }
 
     /** The address that it listens on. */
@@ -303,6 +308,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
     private WebhookCertificates serve(WebhookCertificates material) {
         server.serve(material.key(), material.chain());
         served = material;
+        admissionService.serve(material.chain().get(0));
         LOG.info("certificate served certificates={}", material);
         return material;
     }

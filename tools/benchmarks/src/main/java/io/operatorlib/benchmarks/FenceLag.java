@@ -36,12 +36,12 @@ public final class FenceLag {
         try (var server = new KubeApiServerProcess(Path.of(assets))) {
             String manifest = FencingPolicy.of(ELECTION, "default:writer")
                     .fencing("", "configmaps")
-                    .manifest();
+                    .yaml();
             for (String document : manifest.split("(?m)^---\n")) {
                 String kind = document.contains("PolicyBinding\n") ? "policybindings" : "policies";
                 apply(
                         server.api(),
-                        "/apis/admissionregistration.k8s.io/v1/validatingadmission" + kind + "/writer-fence",
+                        "/apis/admissionregistration.k8s.io/v1/validatingadmission" + kind + "/default.writer-fence",
                         document);
             }
             List<KubeApi> pods = List.of(asPod(server, "pod-0"), asPod(server, "pod-1"));

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Operator;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionReviews;
@@ -19,11 +20,14 @@ import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.tls.Certificates;
 import io.operatorlib.internal.tls.Pem;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
@@ -52,6 +56,7 @@ class AdmissionInSimulationTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final ConversionServer SERVER =
             ConversionServer.behindService(NAME).namespace("default");
+    private static final ConversionServer CONVERTING = SERVER.converting(Websites.CONVERSION);
 
     private final Sim sim = Sim.seeded(1);
     private final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
@@ -231,6 +236,67 @@ class AdmissionInSimulationTest {
         user.createKept();
         user.assertRefusesAndDefaults();
         assertThat(cluster.mutationsByOperator()).hasSize(writes + 2);
+    }
+
+    private void applyConfigurationsOfTheManifest() {
+        String manifest = WebsiteAdmission.operator(CONVERTING).installManifest("--image=a", "--skip-crds");
+        for (JsonObject object : YamlReader.STRICT.objects(manifest)) {
+            if (Json.text(object, "kind").matches(".*WebhookConfiguration|Service")) {
+                var kind = KindRef.assumed(Json.text(object, "apiVersion"), Json.text(object, "kind"));
+                client.apply(kind, Json.key(object), object, "kubectl", false);
+            }
+        }
+    }
+
+    private String service() {
+        return Json.text(entry(AdmissionPhase.VALIDATE), "clientConfig", "service", "name");
+    }
+
+    @Test
+    void besideConversionsOnlyReadyReplicasAreAskedAndTheProbeNeedsNone() {
+        applyConfigurationsOfTheManifest();
+        var only = start(CONVERTING, WEBHOOK);
+        applyConfigurationsOfTheManifest();
+
+        JsonObject service = client.get(KindRef.assumed("v1", "Service"), new ResourceKey("default", service()));
+        assertThat(Json.flag(service, "spec", "publishNotReadyAddresses")).isFalse();
+        assertThat(Certificates.names(replicas.get(0).chain.get(0))).contains(service() + ".default.svc");
+        assertThat(user.enforced()).isTrue();
+
+        only.close();
+        var probe = Json.parse(
+                "{spec: {}, metadata: {name: probe, annotations: {'" + ConversionReviews.PROBE + "': asked}}}");
+        client.dryRun().create(WEBSITES, "default", probe, "user");
+        assertThatThrownBy(() -> client.create(WEBSITES, "default", probe, "user"))
+                .hasMessageContaining("no endpoints");
+    }
+
+    @Test
+    void anUpgradeChangesTheServiceOnceItExistsAndAllReplicasHaveItsCertificate() {
+        var former = start(CONVERTING, WEBHOOK);
+        sim.pass(SOON);
+        assertThat(service()).isEqualTo(NAME);
+        former.close();
+        sim.pass(SOON);
+
+        applyConfigurationsOfTheManifest();
+        start(CONVERTING, WEBHOOK);
+        assertThat(service()).isEqualTo(NAME);
+        sim.pass(SOON);
+        start(CONVERTING, WEBHOOK);
+        assertThat(service()).isEqualTo(NAME + "-admission");
+    }
+
+    @Test
+    void aConfigurationThatAnUninstallationDeletesFirstIsNotCreatedAgainAtOnce() {
+        applyConfigurationsOfTheManifest();
+        start(SERVER, WEBHOOK);
+        client.delete(AdmissionPhase.VALIDATE.kind(), CONFIGURATION, DeleteOptions.DEFAULT);
+
+        sim.pass(Duration.ofSeconds(5));
+        assertThat(client.find(AdmissionPhase.VALIDATE.kind(), CONFIGURATION)).isEmpty();
+        sim.pass(Duration.ofSeconds(5));
+        assertThat(user.enforced()).isTrue();
     }
 
     @Test

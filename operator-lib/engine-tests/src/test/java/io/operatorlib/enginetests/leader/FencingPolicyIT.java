@@ -31,7 +31,7 @@ class FencingPolicyIT {
         try (var site = new RealSite(assets)) {
             KubeApi a = clientOf(site, "writer-a");
             KubeApi b = clientOf(site, "writer-b");
-            for (String document : POLICY.manifest().split("(?m)^---\n")) {
+            for (String document : POLICY.yaml().split("(?m)^---\n")) {
                 apply(site.admin(), document);
             }
             ok(site.admin(), Method.POST, LEASE.replace("/writer", ""), "{\"metadata\":{\"name\":\"writer\"}}");
@@ -67,7 +67,7 @@ class FencingPolicyIT {
         boolean binding = yaml.contains("PolicyBinding\n");
         String kind = binding ? "validatingadmissionpolicybindings" : "validatingadmissionpolicies";
         try (var reply = admin.send(
-                ApiRequest.of(Method.PATCH, "/apis/admissionregistration.k8s.io/v1/" + kind + "/writer-fence")
+                ApiRequest.of(Method.PATCH, "/apis/admissionregistration.k8s.io/v1/" + kind + "/default.writer-fence")
                         .with("fieldManager", "test")
                         .with("fieldValidation", "Strict")
                         .withBody("application/apply-patch+yaml", yaml))) {

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.leader;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.leader.FencingPolicy;
@@ -8,6 +9,14 @@ import org.junit.jupiter.api.Test;
 
 /** The arguments of a fencing policy. {@link FencingPolicyIT} applies one to a real kube-apiserver. */
 class FencingPolicyTest {
+    @Test
+    @SuppressWarnings("deprecation") // installed policies keep their name
+    void theNameOfAPolicyHasTheNamespaceOfItsLease() {
+        var policy = FencingPolicy.of(LeaderElection.lease("writer").namespace("shop"), "shop:writer");
+        assertThat(policy.yaml()).contains("name: shop.writer-fence\n", "policyName: shop.writer-fence\n");
+        assertThat(policy.manifest()).contains("name: writer-fence\n", "policyName: writer-fence\n");
+    }
+
     @Test
     void invalidNamesAreRefused() {
         var election = LeaderElection.lease("writer");

@@ -421,7 +421,7 @@ class ShardsTest {
                 .contains("resources: [leases]")
                 .doesNotContain("resourceNames");
         var election = EAST.election(LeaderElection.lease("greeter").namespace("ops"));
-        assertThat(FencingPolicy.of(election, "ops:east").manifest()).contains("name: greeter-east\n");
+        assertThat(FencingPolicy.of(election, "ops:east").yaml()).contains("name: greeter-east\n");
         assertThatThrownBy(() -> idle().shard(Shard.named("east"))).hasMessageContaining("would take all resources");
         assertThatThrownBy(() -> Shard.named("East")).hasMessageContaining("lower-case");
         assertThatThrownBy(() -> Shard.named("")).hasMessageContaining("needs a name");

@@ -10,6 +10,14 @@
 {{- range $objects }}
 {{- $_ := set .metadata "namespace" $.Release.Namespace }}
 {{- end }}
+{{- /* Helm refuses an object that the operator or another release has created */}}
+{{- range $operator.webhookConfigurations }}
+{{- $live := lookup .apiVersion .kind "" .metadata.name }}
+{{- $owner := dig "metadata" "annotations" dict $live }}
+{{- if or (not $live) (and (eq (get $owner "meta.helm.sh/release-name") $.Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") $.Release.Namespace)) }}
+{{- $objects = append $objects . }}
+{{- end }}
+{{- end }}
 {{- range concat $objects $operator.clusterObjects }}
 ---
 {{ toYaml . }}

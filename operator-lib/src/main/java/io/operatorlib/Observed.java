@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
@@ -157,6 +158,7 @@ public final class Observed<S, T> {
                 meta.annotations(),
                 name -> !RememberedValues.isAnnotation(name)
                         && !name.equals(RememberedValues.RESTORED_INTO)
+                        && !name.startsWith(CleanupMarks.PREFIX)
                         && !name.startsWith(ChildRecord.PREFIX));
         return foreign.size() == meta.annotations().size()
                 ? resource

@@ -70,6 +70,7 @@ class OtherInstallationsTest {
                     }
                 })
                 .reconcile(seen -> {
+                    assertThat(seen.meta().annotations().keySet()).noneMatch(key -> key.startsWith("cleanup."));
                     var plan = Plan.<World.GreetingStatus>withoutStatus();
                     return (seen.deleting() ? plan : plan.finalizer(FINALIZER))
                             .run(new Act(seen.meta().generation()));

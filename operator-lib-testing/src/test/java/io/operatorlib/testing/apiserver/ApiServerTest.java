@@ -311,4 +311,15 @@ class ApiServerTest {
         send(Method.DELETE, accounts + "/robot", "");
         assertThat(server.caller(token)).isEmpty();
     }
+
+    @Test
+    void anyUserReadsTheVersionAndTheHealthWithoutHttp() {
+        KubeApi user = server.as(Caller.user("kim"));
+        for (String path : List.of("/version", "/version/")) {
+            assertThat(user.send(ApiRequest.of(Method.GET, path)).text()).contains("\"minor\":\"34\"");
+        }
+        for (String path : List.of("/healthz", "/livez", "/readyz")) {
+            assertThat(user.send(ApiRequest.of(Method.GET, path)).text()).isEqualTo("ok");
+        }
+    }
 }

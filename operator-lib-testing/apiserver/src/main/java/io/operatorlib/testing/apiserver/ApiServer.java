@@ -106,11 +106,19 @@ public final class ApiServer {
     }
 
     private ApiResponse document(Caller caller, ApiRequest request) {
-        Optional<JsonObject> document = request.method().mutating() ? Optional.empty() : discovery(request.path());
+        Optional<String> document = request.method().mutating() ? Optional.empty() : readDocument(request.path());
         return document.isEmpty()
                 ? Reply.of(ApiError.noSuchPath()).response()
                 : refusal(caller, "get", request.path())
-                        .orElseGet(() -> Reply.ok(document.get().toString()).response());
+                        .orElseGet(() -> Reply.ok(document.get()).response());
+    }
+
+    private Optional<String> readDocument(String path) {
+        return switch (path) {
+            case "/version", "/version/" -> Optional.of(Discovery.version().toString());
+            case "/healthz", "/livez", "/readyz" -> Optional.of("ok");
+            default -> discovery(path).map(JsonObject::toString);
+        };
     }
 
     private ApiResponse external(Caller caller, Call call, ServedKind kind, Subresource handler) {

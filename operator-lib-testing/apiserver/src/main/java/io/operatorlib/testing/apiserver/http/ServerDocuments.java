@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.internal.ErrorStatus;
+import io.operatorlib.testing.apiserver.internal.kinds.Discovery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,7 +53,7 @@ final class ServerDocuments {
         String[] parts = parts(request.path());
         Optional<JsonObject> document = switch (parts[0]) {
             case "" -> Optional.of(paths());
-            case "version" -> Optional.of(version());
+            case "version" -> Optional.of(Discovery.version());
             case "api", "apis" -> {
                 if (parts.length == 1 && accepted.prefers("APIGroupDiscoveryList", AGGREGATED, "v2")) {
                     reply(
@@ -95,20 +96,6 @@ final class ServerDocuments {
         return request.query().containsKey("verbose")
                 ? "[+]ping ok\n" + request.path().substring(1) + " check passed\n"
                 : "ok";
-    }
-
-    private static JsonObject version() {
-        JsonObject version = new JsonObject();
-        version.addProperty("major", "1");
-        version.addProperty("minor", "34");
-        version.addProperty("gitVersion", "v1.34.0+operatorlib");
-        version.addProperty("gitCommit", "");
-        version.addProperty("gitTreeState", "");
-        version.addProperty("buildDate", "");
-        version.addProperty("goVersion", "");
-        version.addProperty("compiler", "");
-        version.addProperty("platform", "java/" + Runtime.version().feature());
-        return version;
     }
 
     private JsonObject paths() {

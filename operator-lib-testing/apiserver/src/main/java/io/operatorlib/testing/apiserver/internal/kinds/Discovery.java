@@ -254,4 +254,19 @@ public record Discovery(List<ServedKind> kinds) {
         values.forEach(array::add);
         return array;
     }
+
+    /** The document at {@code /version}. It is the same on every machine, as a simulation requires. */
+    public static JsonObject version() {
+        JsonObject version = new JsonObject();
+        version.addProperty("major", "1");
+        version.addProperty("minor", "34");
+        version.addProperty("gitVersion", "v1.34.0+operatorlib");
+        version.addProperty("gitCommit", "");
+        version.addProperty("gitTreeState", "");
+        version.addProperty("buildDate", "");
+        version.addProperty("goVersion", "");
+        version.addProperty("compiler", "");
+        version.addProperty("platform", "java");
+        return version;
+    }
 }

@@ -135,9 +135,10 @@ public class OperatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     OperatorLifecycle operatorLifecycle(
-            Operator operator, OperatorEnvironment environment, OperatorProperties properties) {
+            Operator operator, OperatorEnvironment environment, OperatorProperties properties, Environment spring) {
         Integer port = properties.httpPort();
         Operator served = port == null ? operator.withoutHttpServer() : operator.httpPort(port);
-        return new OperatorLifecycle(served, environment, properties.shutdownTimeout());
+        boolean keepAlive = spring.getProperty("spring.main.keep-alive", Boolean.class, true);
+        return new OperatorLifecycle(served, environment, properties.shutdownTimeout(), keepAlive);
     }
 }

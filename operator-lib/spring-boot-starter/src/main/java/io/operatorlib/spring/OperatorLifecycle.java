@@ -8,6 +8,7 @@ import io.operatorlib.RunningOperator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +24,12 @@ public final class OperatorLifecycle implements SmartLifecycle {
     private final Operator operator;
     private final OperatorEnvironment environment;
     private final Duration shutdownTimeout;
+    private final boolean keepAlive;
+    private volatile CountDownLatch ended = new CountDownLatch(0);
     private volatile @Nullable RunningOperator running;
 
-    OperatorLifecycle(Operator operator, OperatorEnvironment environment, Duration shutdownTimeout) {
+    OperatorLifecycle(Operator operator, OperatorEnvironment environment, Duration shutdownTimeout, boolean keepAlive) {
+        this.keepAlive = keepAlive;
         this.operator = operator;
         this.environment = environment;
         this.shutdownTimeout = shutdownTimeout;
@@ -60,7 +64,26 @@ public final class OperatorLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         running = operator.serve(environment);
+        if (keepAlive) {
+            ended = keepJvmAlive();
+        }
         LOG.info("started operator={}", operator.name());
+    }
+
+    /** The operator's threads are daemons, so without a web server the JVM would exit when {@code main} returns. */
+    private CountDownLatch keepJvmAlive() {
+        var latch = new CountDownLatch(1);
+        Runnable waiting = () -> {
+            try {
+                latch.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        };
+        var thread = new Thread(waiting, operator.name() + "-keep-alive");
+        thread.setDaemon(false);
+        thread.start();
+        return latch;
     }
 
     @Override
@@ -76,6 +99,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
             Thread.currentThread().interrupt();
         } finally {
             running = null;
+            ended.countDown();
         }
     }
 

@@ -202,4 +202,21 @@ class OperatorAutoConfigurationTest {
                         .getFailure()
                         .hasMessageContainingAll("PagesOperator", "Lease", "operatorlib.name"));
     }
+
+    @Test
+    void aRunningOperatorKeepsTheJvmAliveUnlessThatIsTurnedOff() {
+        var named = runner.withUserConfiguration(Application.class).withPropertyValues("operatorlib.name=lasting");
+        named.run(context -> {
+            assertThat(keepsJvmAlive()).isTrue();
+            context.close();
+            await(() -> !keepsJvmAlive());
+        });
+        named.withPropertyValues("spring.main.keep-alive=false")
+                .run(context -> assertThat(keepsJvmAlive()).isFalse());
+    }
+
+    private static boolean keepsJvmAlive() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> !thread.isDaemon() && thread.getName().startsWith("lasting"));
+    }
 }

@@ -83,7 +83,7 @@ final class BannerAgent implements Agent {
         var map = new ResourceKey(System.getenv("POD_NAMESPACE"), System.getenv("BANNER"));
         var agent = new BannerAgent(environment, map, Path.of("/www/banner.txt"));
         var address = new InetSocketAddress(System.getenv("POD_IP"), PORT);
-        Agents.run(agent, System.getenv("POD_NAME"), address, environment.scheduler());
+        Agents.run(agent, System.getenv("POD_NAME"), address, environment.scheduler(), System.getenv("AGENT_TOKEN"));
     }
 }
 // endregion

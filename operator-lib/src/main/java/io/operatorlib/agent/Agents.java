@@ -3,26 +3,34 @@ package io.operatorlib.agent;
 import io.operatorlib.internal.Termination;
 import io.operatorlib.internal.http.AgentClient;
 import io.operatorlib.internal.http.AgentServer;
+import io.operatorlib.internal.http.AgentToken;
 import io.operatorlib.spi.Scheduler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP client with which an operator queries the state of its {@linkplain Agent agents}: each at its pod's address,
  * all at the same port. Safe for use by many threads. {@link #run} is the {@code main} of an agent.
  *
  * <p><b>Guarantees.</b> A reply comes from the agent with the given name, even if its address has passed to another pod.
+ * With a token, only its holders can make a request or a reply, and an old reply is not accepted again.
  *
- * <p><b>Limits.</b> The connection is neither encrypted nor authenticated. Report no secrets, and treat a state as a
- * hint.
+ * <p><b>Limits.</b> The connection is not encrypted, and a recorded request can be repeated. Report no secrets.
  */
 public final class Agents {
     /** Longer than any grace period: the kubelet kills the process first. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(10);
 
+    private static final Logger LOG = LoggerFactory.getLogger(Agents.class);
+
     private final AgentClient client;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /**
      * A client.
@@ -41,10 +49,22 @@ public final class Agents {
      * @param revision the revision of the {@link AgentConfig} that the agents should know; one that does not reads the
      *     ConfigMap at once
      * @param state the type of their state, a record
+     * @param token the one that the agents run with; an agent with another one, or none, is missing from the result
+     * @throws IllegalArgumentException if the token has fewer than 16 characters
      */
+    public <T> SortedMap<String, T> ask(
+            SortedMap<String, String> addresses, long revision, Class<T> state, String token)
+            throws InterruptedException {
+        return client.ask(addresses, revision, state, new AgentToken(token));
+    }
+
+    /** As {@link #ask(SortedMap, long, Class, String)}, for agents without a token. The first call logs a warning. */
     public <T> SortedMap<String, T> ask(SortedMap<String, String> addresses, long revision, Class<T> state)
             throws InterruptedException {
-        return client.ask(addresses, revision, state);
+        if (!warned.getAndSet(true)) {
+            LOG.warn("the replies of agents are not authenticated: pass a token to Agents.ask and Agents.run");
+        }
+        return client.ask(addresses, revision, state, null);
     }
 
     /**
@@ -53,13 +73,28 @@ public final class Agents {
      *
      * @param name the agent's name, by which the operator queries it
      * @param address the address to listen on
-     * @throws IllegalArgumentException if the agent does not implement {@link Agent#stop} or {@link Agent#alive}
+     * @param token shared with the operator, for example a {@link io.operatorlib.GeneratedSecret#password(String)}; the probes need none
+     * @throws IllegalArgumentException if the agent does not implement {@link Agent#stop} or {@link Agent#alive}, or the token
+     *     has fewer than 16 characters
      */
+    public static void run(Agent agent, String name, InetSocketAddress address, Scheduler scheduler, String token)
+            throws InterruptedException {
+        serve(agent, name, address, scheduler, new AgentToken(token));
+    }
+
+    /** As {@link #run(Agent, String, InetSocketAddress, Scheduler, String)}, but answers every client, and logs a warning. */
     public static void run(Agent agent, String name, InetSocketAddress address, Scheduler scheduler)
+            throws InterruptedException {
+        LOG.warn("the agent answers every client: pass a token to Agents.run and Agents.ask agent={}", name);
+        serve(agent, name, address, scheduler, null);
+    }
+
+    private static void serve(
+            Agent agent, String name, InetSocketAddress address, Scheduler scheduler, @Nullable AgentToken token)
             throws InterruptedException {
         check(agent, "stop", "end");
         check(agent, "alive", "live");
-        var server = AgentServer.start(agent, name, address);
+        var server = AgentServer.start(agent, name, address, token);
         try (var termination = Termination.watch(SHUTDOWN_LIMIT)) {
             scheduler.fork("termination", () -> {
                 try {

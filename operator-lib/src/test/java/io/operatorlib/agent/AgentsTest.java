@@ -52,7 +52,7 @@ class AgentsTest {
 
     private final Fake agent = new Fake();
     private final AgentServer server =
-            AgentServer.start(agent, "db-1", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            AgentServer.start(agent, "db-1", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
     private final Agents agents = new Agents(server.address().getPort());
 
     @AfterEach

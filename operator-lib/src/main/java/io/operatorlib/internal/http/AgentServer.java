@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the state of an agent over HTTP, for its operator and the kubelet. */
 public final class AgentServer implements AutoCloseable {
@@ -31,14 +32,15 @@ public final class AgentServer implements AutoCloseable {
      * Starts to listen.
      *
      * @param name the name of the agent; a request for another name gets 404, because the address may have been reused
+     * @param token null if requests for the state need no signature
      */
-    public static AgentServer start(Agent agent, String name, InetSocketAddress address) {
+    public static AgentServer start(Agent agent, String name, InetSocketAddress address, @Nullable AgentToken token) {
         HealthServer.prepare();
         var threads = new RequestThreads("http", THREADS);
         try {
             HttpServer server = HttpServer.create(address, 0);
             server.setExecutor(threads);
-            server.createContext("/state", threads.limited(exchange -> state(exchange, agent, name)));
+            server.createContext("/state", threads.limited(exchange -> state(exchange, agent, name, token)));
             server.createContext(
                     "/ready", threads.limited(exchange -> answer(exchange, agent.ready() ? 200 : 503, "")));
             server.createContext("/live", threads.limited(exchange -> answer(exchange, agent.alive() ? 200 : 503, "")));
@@ -55,18 +57,26 @@ public final class AgentServer implements AutoCloseable {
         return server.getAddress();
     }
 
-    private static void state(HttpExchange exchange, Agent agent, String name) throws IOException {
+    private static void state(HttpExchange exchange, Agent agent, String name, @Nullable AgentToken token)
+            throws IOException {
         Matcher question =
                 QUESTION.matcher(String.valueOf(exchange.getRequestURI().getQuery()));
         if (!question.matches() || !question.group(1).equals(name)) {
             answer(exchange, 404, "");
             return;
         }
+        String nonce = String.valueOf(exchange.getRequestHeaders().getFirst(AgentToken.NONCE));
+        String signature = String.valueOf(exchange.getRequestHeaders().getFirst(AgentToken.SIGNATURE));
+        if (token != null && !AgentToken.matches(token.signRequest(question.group(), nonce), signature)) {
+            answer(exchange, 403, "");
+            return;
+        }
         var state = agent.state(Long.parseLong(question.group(2)));
-        answer(
-                exchange,
-                state.isPresent() ? 200 : 503,
-                state.map(CODEC::encode).map(Object::toString).orElse(""));
+        String body = state.map(CODEC::encode).map(Object::toString).orElse("");
+        if (token != null) {
+            exchange.getResponseHeaders().set(AgentToken.SIGNATURE, token.signReply(signature, body));
+        }
+        answer(exchange, state.isPresent() ? 200 : 503, body);
     }
 
     private static void answer(HttpExchange exchange, int status, String text) throws IOException {

@@ -56,13 +56,18 @@ public final class RoleUse {
 
     /**
      * The forbidden requests, in order. A watch does not count if the caller reads the objects of its kind only one by one: that is
-     * how {@code Controller.reads} finds out that it has to poll.
+     * how {@code Controller.reads} finds out that it has to poll. Nor does a write of a core Event that the caller may
+     * send to {@code events.k8s.io} instead, as the library then does.
      */
     public List<LoggedRequest> forbidden() {
         return forbidden.stream().filter(request -> !isDispensable(request)).toList();
     }
 
     private boolean isDispensable(LoggedRequest request) {
+        if (request.mutating() && request.qualifiedResource().equals("events")) {
+            return rbac.allows(
+                    alone, new Attributes(request.verb(), "events.k8s.io", "events", request.namespace(), "", ""));
+        }
         if (!request.verb().equals("watch") || !request.name().isEmpty()) {
             return false;
         }

@@ -8,8 +8,11 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault.Refuse;
+import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -166,6 +169,54 @@ class EventsTest {
             world.patchGreeting("hello", "{'spec':{'text':'b'}}");
             world.sim.pass(Duration.ofSeconds(10));
             assertThat(warnings(world)).hasSize(1);
+        }
+    }
+
+    @Test
+    void anEventHasTheTimeOfItsLastOccurrenceInTheFieldByWhichKubectlSorts() {
+        try (var world = world()) {
+            for (String page : List.of("b", "c", "a", "b")) {
+                world.sim.pass(Duration.ofMinutes(3));
+                missing(world, "['" + page + "']");
+            }
+            assertThat(world.items("/api/v1/namespaces/default/events").stream()
+                            .sorted(Comparator.comparing(event -> Json.text(event, "lastTimestamp")))
+                            .map(event -> Json.text(event, "message") + " x" + event.get("count")))
+                    .containsExactly("hello x1", "c is missing x1", "a is missing x1", "b is missing x2");
+        }
+    }
+
+    @Test
+    void withARoleForOnlyTheNewerApiEventsAreWrittenThere() {
+        try (var world = new World()) {
+            String rbac = "/apis/rbac.authorization.k8s.io/v1/";
+            world.post(rbac + "clusterroles", """
+                    {'metadata':{'name':'greeter'},'rules':[{'resources':['*'],'verbs':['*'],
+                     'apiGroups':['events.k8s.io','demo.operatorlib.io','apiextensions.k8s.io']}]}""");
+            world.post(rbac + "clusterrolebindings", """
+                    {'metadata':{'name':'greeter'},'subjects':[{'kind':'User','name':'greeter'}],
+                     'roleRef':{'apiGroup':'rbac.authorization.k8s.io','kind':'ClusterRole','name':'greeter'}}""");
+            Caller greeter = Caller.user("greeter");
+            var use = world.server.roleUse(greeter);
+            world.sim.operator(() -> world.server.as(greeter), ports -> {
+                var unused = Operator.named("greeter").controller(warning()).start(ports.environment());
+            });
+            world.greet("hello", "a");
+            for (String page : List.of("a", "b", "a")) {
+                world.sim.pass(Duration.ofMinutes(3));
+                missing(world, "['" + page + "']");
+            }
+
+            assertThat(warnings(world)).hasSize(2).anyMatch(event -> event.has("series"));
+            assertThat(world.server.requests())
+                    .filteredOn(request -> request.status() == 403)
+                    .hasSize(1);
+            assertThat(use.forbidden()).isEmpty();
+            world.sim.crash();
+            world.sim.quiet(Duration.ofMinutes(10));
+
+            world.delete(rbac + "clusterrolebindings/greeter");
+            assertThat(use.forbidden()).as("without the other permission").isNotEmpty();
         }
     }
 }

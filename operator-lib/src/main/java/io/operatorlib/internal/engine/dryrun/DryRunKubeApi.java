@@ -41,8 +41,11 @@ final class DryRunKubeApi implements KubeApi {
             note(request, change(request, before, Json.parse(text)));
         } else {
             var refusal = ApiException.of(request, response.status(), response.headers(), text);
-            // an Event that was emitted before is not written again: the recorder expects this answer
-            if (!(refusal.alreadyExists() && request.path().endsWith("/events"))) {
+            // an Event that was emitted before is not written again, and one that the core API forbids
+            // goes to events.k8s.io
+            boolean expected = refusal.alreadyExists()
+                    || (refusal.code() == 403 && request.path().startsWith("/api/v1/"));
+            if (!(expected && request.path().endsWith("/events"))) {
                 note(request, List.of("! " + refusal.code() + " " + refusal.status()));
             }
         }

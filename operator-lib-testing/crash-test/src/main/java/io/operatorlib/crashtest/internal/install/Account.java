@@ -32,6 +32,7 @@ public final class Account {
     private final Installation installation;
     private final ResourceKey key;
     private final Set<String> missing = new ConcurrentSkipListSet<>();
+    private volatile boolean writesNewerEvents;
 
     public Account(ClusterClient cluster, Installation installation) {
         this.cluster = cluster;
@@ -65,6 +66,9 @@ public final class Account {
 
     /** Notes the reply to a request of the operator. Admission also answers 403, so the authorizer is asked. */
     public void observe(Call call, int status) {
+        if (status != 403 && describe(call).equals("create events.events.k8s.io")) {
+            writesNewerEvents = true;
+        }
         if (status == 403 && !missing.contains(describe(call)) && !allows(call)) {
             missing.add(describe(call));
         }
@@ -72,7 +76,12 @@ public final class Account {
 
     /** For example {@code list secrets} and {@code update deployments.apps/status}. */
     public Set<String> missingPermissions() {
-        return new TreeSet<>(missing);
+        var all = new TreeSet<>(missing);
+        if (writesNewerEvents) {
+            // operator-lib tries the core API first, and does not need it
+            all.removeAll(Set.of("create events", "patch events"));
+        }
+        return all;
     }
 
     /** Names a request by the permission that it needs. */

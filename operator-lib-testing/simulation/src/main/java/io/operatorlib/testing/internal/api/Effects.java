@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * write to the API server or a call that changes an external system.
  */
 public final class Effects {
+    private static final int FORBIDDEN = 403;
     private static final int CONFLICT = 409;
 
     /** The most effects that a report names. */
@@ -138,7 +139,8 @@ public final class Effects {
 
     /** Records a write that the API server has answered. */
     void answered(ApiRequest request, int status, String answer) {
-        if (status == CONFLICT
+        // the library sends an Event that the core API forbids to events.k8s.io, and that request is judged
+        if ((status == CONFLICT || (status == FORBIDDEN && request.path().startsWith("/api/v1/")))
                 && request.method() == ApiRequest.Method.POST
                 && request.path().endsWith("/events")) {
             excused.add(request.toString());

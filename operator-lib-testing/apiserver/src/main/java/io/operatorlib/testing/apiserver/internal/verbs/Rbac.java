@@ -45,7 +45,7 @@ public final class Rbac {
         }
     }
 
-    boolean allows(Caller caller, Attributes attributes) {
+    public boolean allows(Caller caller, Attributes attributes) {
         return caller.groups().contains(Caller.MASTERS)
                 || rules(caller, attributes.namespace()).stream().anyMatch(rule -> covers(rule, attributes));
     }

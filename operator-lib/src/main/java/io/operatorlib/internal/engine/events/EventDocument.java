@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.events;
 
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonObject;
@@ -6,15 +6,23 @@ import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Texts;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** An Event of {@code events.k8s.io/v1} as JSON. Pure functions. */
+/** An Event as JSON, for either of the two APIs that serve Events. Pure functions. */
 final class EventDocument {
+    /** Only this API accepts {@code lastTimestamp}, by which kubectl sorts Events. */
+    static final KindRef CORE = new KindRef("", "v1", "Event", "events", true);
+
+    /** The API that every installed role allows. */
+    static final KindRef NEWER = new KindRef("events.k8s.io", "v1", "Event", "events", true);
+
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT);
 
@@ -32,7 +40,7 @@ final class EventDocument {
 
     private EventDocument() {}
 
-    static String time(Instant instant) {
+    private static String time(Instant instant) {
         return MICRO_TIME.format(instant.atOffset(ZoneOffset.UTC));
     }
 
@@ -50,7 +58,8 @@ final class EventDocument {
         return trimmed(name, LONGEST_PREFIX) + "." + digest;
     }
 
-    static JsonObject of(ResourceKey name, Kind<?, ?> kind, Meta about, Plan.Note note, String reporter, Instant now) {
+    static JsonObject of(
+            KindRef api, ResourceKey name, Kind<?, ?> kind, Meta about, Plan.Note note, String reporter, Instant now) {
         var meta = new JsonObject();
         meta.addProperty("name", name.name());
         meta.addProperty("namespace", name.namespace());
@@ -62,17 +71,40 @@ final class EventDocument {
         }
         regarding.addProperty("name", about.name());
         regarding.addProperty("uid", about.uid());
+        boolean core = api.equals(CORE);
         var event = new JsonObject();
         event.add("metadata", meta);
         event.addProperty("eventTime", time(now));
-        event.addProperty("reportingController", reporter);
+        event.addProperty(core ? "reportingComponent" : "reportingController", reporter);
         event.addProperty("reportingInstance", reporter);
         event.addProperty("action", "Reconcile");
         event.addProperty("type", note.warning() ? "Warning" : "Normal");
         event.addProperty("reason", reason(note.reason()));
-        event.addProperty("note", Texts.shortened(note.message(), LONGEST_NOTE));
-        event.add("regarding", regarding);
+        event.addProperty(core ? "message" : "note", Texts.shortened(note.message(), LONGEST_NOTE));
+        event.add(core ? "involvedObject" : "regarding", regarding);
+        if (core) {
+            addLastOccurrence(event, 1, now);
+            event.add("firstTimestamp", event.get("lastTimestamp"));
+        }
         return event;
+    }
+
+    /** The merge patch for an Event that has occurred again. */
+    static JsonObject repetition(KindRef api, int count, Instant now) {
+        var series = new JsonObject();
+        series.addProperty("count", count);
+        series.addProperty("lastObservedTime", time(now));
+        var patch = new JsonObject();
+        patch.add("series", series);
+        if (api.equals(CORE)) {
+            addLastOccurrence(patch, count, now);
+        }
+        return patch;
+    }
+
+    private static void addLastOccurrence(JsonObject event, int count, Instant now) {
+        event.addProperty("count", count);
+        event.addProperty("lastTimestamp", now.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
     private static String reason(String text) {

@@ -1,6 +1,5 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.events;
 
-import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
@@ -19,6 +18,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Flow.</b> The first plan with an Event creates it. While the following plans have the same Event, nothing is
  * written. If an Event comes back after a plan without it, it becomes a series, whose count and time are written.
+ * Events go to the core API, or to {@code events.k8s.io} in a namespace where only that is allowed.
  *
  * <p><b>Guarantees.</b> The name of an Event is derived from its resource and content, so repeating it creates no
  * second one, not even after a crash. An Event that cannot be written never fails a reconcile, and is tried again with
@@ -45,7 +47,8 @@ public final class EventRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
 
-    private static final KindRef EVENTS = new KindRef("events.k8s.io", "v1", "Event", "events", true);
+    /** After this time a permission that was granted meanwhile is used. Each try is a refused request in the audit log. */
+    private static final Duration CORE_RETRY = Duration.ofHours(1);
 
     private final KubeClient client;
     private final String reporter;
@@ -59,6 +62,9 @@ public final class EventRecorder {
     };
     private final Map<ObjectRef, Set<ResourceKey>> lastEvents =
             new HashMap<>(); // the Events of the last plan, by resource
+
+    /** By namespace: when the core API is tried again. */
+    private final Map<String, Instant> coreRefusedUntil = new ConcurrentHashMap<>();
 
     /** How often an Event was emitted, and when its count was last written. */
     private record Count(int count, Instant written) {}
@@ -106,13 +112,13 @@ public final class EventRecorder {
         try {
             Count next;
             if (last == null) {
-                create(event, kind, about, note, now);
+                send(event.namespace(), now, api -> create(api, event, kind, about, note, now));
                 next = new Count(1, now);
             } else if (now.isBefore(last.written().plus(SERIES))) {
                 next = new Count(last.count() + 1, last.written());
             } else {
                 next = new Count(last.count() + 1, now);
-                repeat(event, next, kind, about, note);
+                send(event.namespace(), now, api -> repeat(api, event, next, kind, about, note));
             }
             synchronized (this) {
                 counts.put(event, next);
@@ -128,10 +134,27 @@ public final class EventRecorder {
         }
     }
 
-    private void create(ResourceKey event, Kind<?, ?> kind, Meta about, Plan.Note note, Instant now) {
+    private void send(String namespace, Instant now, Consumer<KindRef> request) {
+        coreRefusedUntil.values().removeIf(now::isAfter);
+        if (coreRefusedUntil.containsKey(namespace)) {
+            request.accept(EventDocument.NEWER);
+            return;
+        }
+        try {
+            request.accept(EventDocument.CORE);
+        } catch (ApiException e) {
+            if (e.code() != 403) {
+                throw e;
+            }
+            request.accept(EventDocument.NEWER); // throws if the cause is not the role, but a terminating namespace
+            coreRefusedUntil.put(namespace, now.plus(CORE_RETRY));
+        }
+    }
+
+    private void create(KindRef api, ResourceKey event, Kind<?, ?> kind, Meta about, Plan.Note note, Instant now) {
         try {
             client.create(
-                    EVENTS, event.namespace(), EventDocument.of(event, kind, about, note, reporter, now), reporter);
+                    api, event.namespace(), EventDocument.of(api, event, kind, about, note, reporter, now), reporter);
         } catch (ApiException e) {
             if (!e.alreadyExists()) {
                 throw e;
@@ -139,19 +162,14 @@ public final class EventRecorder {
         }
     }
 
-    private void repeat(ResourceKey event, Count next, Kind<?, ?> kind, Meta about, Plan.Note note) {
-        var series = new JsonObject();
-        series.addProperty("count", next.count());
-        series.addProperty("lastObservedTime", EventDocument.time(next.written()));
-        var patch = new JsonObject();
-        patch.add("series", series);
+    private void repeat(KindRef api, ResourceKey event, Count next, Kind<?, ?> kind, Meta about, Plan.Note note) {
         try {
-            client.mergePatch(EVENTS, event, patch, reporter);
+            client.mergePatch(api, event, EventDocument.repetition(api, next.count(), next.written()), reporter);
         } catch (ApiException e) {
             if (!e.notFound()) {
                 throw e;
             }
-            create(event, kind, about, note, next.written()); // the server deletes Events after about an hour
+            create(api, event, kind, about, note, next.written()); // the server deletes Events after about an hour
         }
     }
 }

@@ -105,6 +105,7 @@ rules:
   - patch
 - apiGroups:
   - events.k8s.io
+  - ""
   resources:
   - events
   verbs:

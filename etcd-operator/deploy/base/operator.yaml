@@ -72,7 +72,7 @@ rules:
     resources: [endpoints]
     resourceNames: [etcd-operator]
     verbs: [get, list, watch]
-  - apiGroups: [events.k8s.io]
+  - apiGroups: ["", events.k8s.io]
     resources: [events]
     verbs: [create, patch]
   # the zones of members, and whether there is a better node for one; an installation for some namespaces goes without

@@ -42,7 +42,7 @@
     resources: [endpoints]
     resourceNames: [etcd-operator]
     verbs: [get, list, watch]
-  - apiGroups: [events.k8s.io]
+  - apiGroups: ["", events.k8s.io]
     resources: [events]
     verbs: [create, patch]
 {{- end }}

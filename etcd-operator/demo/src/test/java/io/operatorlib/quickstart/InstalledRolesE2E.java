@@ -27,6 +27,9 @@ class InstalledRolesE2E {
     private static final String NO_SUCH_VERSION = "3.6.999";
     private static final Set<String> NOT_NEEDED = Set.of(
             // an Event that is repeated after five minutes
+            "patch events",
+            // for a rollback: earlier releases write Events only there
+            "create events.events.k8s.io",
             "patch events.events.k8s.io",
             // required by an admission plugin that this API server does not have
             "delete services",

@@ -50,6 +50,9 @@ class EtcdSimulationTest {
             "delete poddisruptionbudgets.policy",
             "delete services",
             "get leases.coordination.k8s.io etcd-operator",
+            "patch events",
+            // for a rollback: earlier releases write Events only there
+            "create events.events.k8s.io",
             "patch events.events.k8s.io",
             "update etcdclusters/finalizers.etcd.database.coreos.com",
             "update leases.coordination.k8s.io etcd-operator",

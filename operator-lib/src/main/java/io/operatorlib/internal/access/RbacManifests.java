@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.compat.FormerBehavior;
@@ -14,8 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The RBAC roles of an operator, in YAML: for each need a ClusterRole, and a Role in each namespace in which something is needed.
@@ -114,9 +117,20 @@ public final class RbacManifests {
                 tree.add("resourceNames", Json.array(List.of(rule.object())));
             }
             tree.add("verbs", Json.array(rule.verbs()));
-            trees.add(tree);
+            trees.asList().stream()
+                    .map(JsonElement::getAsJsonObject)
+                    .filter(other -> differOnlyInGroups(tree, other))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            other -> other.getAsJsonArray("apiGroups").add(rule.group()), () -> trees.add(tree));
         });
         return trees;
+    }
+
+    /** Such rules become one, as for the two groups that serve Events. */
+    private static boolean differOnlyInGroups(JsonObject one, JsonObject other) {
+        return Stream.of("resources", "resourceNames", "verbs")
+                .allMatch(field -> Objects.equals(one.get(field), other.get(field)));
     }
 
     private record Rule(String group, String object, List<String> verbs) {}

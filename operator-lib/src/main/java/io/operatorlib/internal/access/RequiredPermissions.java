@@ -36,6 +36,7 @@ public final class RequiredPermissions {
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
     private static final KindRef EVENTS = new KindRef("events.k8s.io", "v1", "Event", "events", true);
 
+    private static final KindRef CORE_EVENTS = new KindRef("", "v1", "Event", "events", true);
     private static final KindRef SECRETS = new KindRef("", "v1", "Secret", "secrets", true);
 
     private static final KindRef SLICES =
@@ -59,6 +60,8 @@ public final class RequiredPermissions {
         crds.forEach(crd -> permissions.add(crd, policy));
         controllers.forEach(permissions::add);
         permissions.add(EVENTS, "", "", Need.ALWAYS, List.of("create", "patch"));
+        // optional: without it, kubectl cannot sort the Events by time
+        permissions.add(CORE_EVENTS, "", "", Need.IF_PLANNED, List.of("create", "patch"));
         return permissions;
     }
 
@@ -114,6 +117,7 @@ public final class RequiredPermissions {
         if (controllers.stream().anyMatch(controller -> !controller.kind().namespaced())) {
             // the Events about cluster-scoped objects
             addIn("default", EVENTS, "", Need.AT_TIMES, List.of("create", "patch"));
+            addIn("default", CORE_EVENTS, "", Need.IF_PLANNED, List.of("create", "patch"));
         }
         for (Crd crd : crds) {
             if (policy == CrdPolicy.APPLY && crd.versions().size() > 1) {

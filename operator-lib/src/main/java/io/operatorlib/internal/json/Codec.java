@@ -1,6 +1,5 @@
 package io.operatorlib.internal.json;
 
-import com.google.common.base.Suppliers;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
@@ -33,8 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,31 +50,42 @@ public final class Codec {
     public static final Codec SHARED = new Codec();
 
     private volatile Gson gson;
-    private volatile Supplier<Gson> patches;
+    private volatile Function<Purpose, Gson> others;
 
-    public Codec() {
-        this(gson(false, JavaNames.DEFAULT), Suppliers.memoize(() -> gson(true, JavaNames.DEFAULT)));
+    private enum Purpose {
+        OBJECT,
+        WITH_EMPTY_COMPONENTS,
+        PATCH
     }
 
-    private Codec(Gson gson, Supplier<Gson> patches) {
+    public Codec() {
+        this(gson(Purpose.OBJECT, JavaNames.DEFAULT), createOnDemand(JavaNames.DEFAULT));
+    }
+
+    private Codec(Gson gson, Function<Purpose, Gson> others) {
         this.gson = gson;
-        this.patches = patches;
+        this.others = others;
     }
 
     /** A codec that knows the types which this one has inspected, and that can {@link #use} other names. */
     public Codec copy() {
-        return new Codec(gson, patches);
+        return new Codec(gson, others);
     }
 
     /** Makes a {@link #copy} write these names from now on. An engine learns them from the cluster, before its first write. */
     public void use(JavaNames names) {
         if (!names.equals(JavaNames.DEFAULT)) {
-            gson = gson(false, names);
-            patches = Suppliers.memoize(() -> gson(true, names));
+            gson = gson(Purpose.OBJECT, names);
+            others = createOnDemand(names);
         }
     }
 
-    private static Gson gson(boolean forPatches, JavaNames names) {
+    private static Function<Purpose, Gson> createOnDemand(JavaNames names) {
+        var created = new ConcurrentHashMap<Purpose, Gson>();
+        return purpose -> created.computeIfAbsent(purpose, missing -> gson(missing, names));
+    }
+
+    private static Gson gson(Purpose purpose, JavaNames names) {
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
                 .setFieldNamingStrategy(new BeanNaming())
@@ -94,12 +105,12 @@ public final class Codec {
                 .registerTypeAdapter(Quantity.class, Adapters.text(Quantities::parse, Quantities::format))
                 .registerTypeAdapter(UUID.class, Adapters.text(Adapters::uuid, UUID::toString))
                 .registerTypeAdapter(URI.class, Adapters.text(URI::create, URI::toASCIIString))
-                .registerTypeAdapterFactory(new ModelAdapters())
+                .registerTypeAdapterFactory(new ModelAdapters(purpose == Purpose.PATCH))
                 .registerTypeAdapterFactory(new Fabric8Models())
                 .registerTypeAdapterFactory(new ContainerAdapters())
                 .registerTypeAdapterFactory(Adapters.enums(names))
                 .registerTypeAdapterFactory(new UnionAdapters())
-                .registerTypeAdapterFactory(new RecordAdapters(forPatches, names))
+                .registerTypeAdapterFactory(new RecordAdapters(purpose != Purpose.OBJECT, names))
                 .registerTypeAdapter(
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
@@ -273,7 +284,12 @@ public final class Codec {
 
     /** Writes a merge patch. It keeps nulls, which remove a member, and empty collections, which clear one. */
     public JsonObject encodePatch(Map<String, ?> patch) {
-        return encodeVerbatim(patch, patches.get()).getAsJsonObject();
+        return encodeVerbatim(patch, others.apply(Purpose.PATCH)).getAsJsonObject();
+    }
+
+    /** Writes a value with all empty lists and maps of its records. */
+    public JsonElement encodeWithEmptyComponents(Object value) {
+        return encodeVerbatim(value, others.apply(Purpose.WITH_EMPTY_COMPONENTS));
     }
 
     /** Writes the fields of an object without a class, with their nulls and empty collections. */

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds those of Jackson's annotations that would change the JSON form of a type, and that the codec does not honour. In a
- * bean they are refused, because Jackson has written its stored objects. Elsewhere they cause a warning.
+ * bean that gets a schema they are refused, because Jackson has written its stored objects.
+ * Elsewhere they cause a warning.
  */
 public final class JacksonCheck {
     private static final Logger LOG = LoggerFactory.getLogger(JacksonCheck.class);
@@ -68,13 +69,17 @@ public final class JacksonCheck {
 
     private final Consumer<String> problems;
 
-    private JacksonCheck(Consumer<String> problems) {
+    /** False for a schema, which checks each bean when it reaches it. */
+    private final boolean entersBeans;
+
+    private JacksonCheck(Consumer<String> problems, boolean entersBeans) {
+        this.entersBeans = entersBeans;
         this.problems = problems;
     }
 
     /** Checks a type and the types of its members. A warning names the annotation, its place and what to do. */
     public static void check(Type type) {
-        new JacksonCheck(JacksonCheck::warnOnce).visit(type);
+        new JacksonCheck(JacksonCheck::warnOnce, true).visit(type);
     }
 
     static void warnOnce(String problem) {
@@ -92,7 +97,7 @@ public final class JacksonCheck {
         Consumer<String> refuse = problem -> {
             throw new IllegalArgumentException(problem);
         };
-        new JacksonCheck(refuse).visitBean(bean);
+        new JacksonCheck(refuse, false).visitBean(bean);
     }
 
     private void visitBean(Class<?> bean) {
@@ -101,7 +106,9 @@ public final class JacksonCheck {
                 .forEach(type -> allow(JacksonAnnotations.on(type), Set.of(), type.getSimpleName()));
         var names = new HashSet<String>();
         for (BeanProperty property : properties) {
-            if (property.ignored()) {
+            // fabric8's deserializer of an untyped field only chooses a Java class for the same JSON
+            if (property.ignored()
+                    || (Fabric8Models.includes(bean) && property.field().getType() == Object.class)) {
                 continue;
             }
             allow(
@@ -109,8 +116,8 @@ public final class JacksonCheck {
                     NAMING,
                     place(bean, property.field().getName()));
             if (!names.add(property.name())) {
-                throw new IllegalArgumentException("two fields of " + bean.getSimpleName() + " are read from \""
-                        + property.name() + "\": remove one, or rename it with @JsonProperty");
+                problems.accept("two fields of " + bean.getSimpleName() + " are read from \"" + property.name()
+                        + "\": remove one, or rename it with @JsonProperty");
             }
             if (!property.isAnnotationPresent(PreserveUnknown.class)) {
                 visit(property.field().getGenericType());
@@ -136,7 +143,7 @@ public final class JacksonCheck {
         allow(annotations, NAMING, place);
         boolean named = annotations.value("JsonProperty", "value").isPresent();
         if (!backed && (setter || named) && !annotations.flag("JsonIgnore")) {
-            throw new IllegalArgumentException(place + " belongs to no field, and only the fields of a bean are stored:"
+            problems.accept(place + " belongs to no field, and only the fields of a bean are stored:"
                     + " give the field the name of the property, or mark the method @JsonIgnore");
         }
     }
@@ -149,6 +156,9 @@ public final class JacksonCheck {
             Arrays.stream(generic.getActualTypeArguments()).forEach(this::visit);
         }
         Class<?> raw = TypeToken.of(type).getRawType();
+        if (entersBeans && BeanProperty.isBean(raw) && !Fabric8Models.hasAdapter(raw)) {
+            visitBean(raw);
+        }
         boolean value = Modifier.isAbstract(raw.getModifiers()) && !raw.isPrimitive() && !raw.isArray();
         if (raw.getName().startsWith("java.") || !(raw.isRecord() || raw.isEnum() || value)) {
             return;

@@ -10,13 +10,16 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Leaves out the empty lists and maps of a model class that nobody has set. An apply would own them, and a patch would
@@ -27,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * an empty collection of the same class.
  */
 final class ModelAdapters implements TypeAdapterFactory {
+    private final boolean forPatches;
+    private final Set<Field> warned = ConcurrentHashMap.newKeySet();
+
+    ModelAdapters(boolean forPatches) {
+        this.forPatches = forPatches;
+    }
 
     @Override
     public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
@@ -78,9 +87,24 @@ final class ModelAdapters implements TypeAdapterFactory {
 
     private record Member(Field field, Predicate<Object> unset) {}
 
-    private static Member member(Field field, @Nullable Object blank) {
+    /** A new model has an {@link ArrayList}, so the program has set any other list. Sending it would change what programs do. */
+    private void warnIfSet(Field field, Object empty) {
+        if (forPatches && empty instanceof List && !(empty instanceof ArrayList) && warned.add(field)) {
+            LoggerFactory.getLogger(ModelAdapters.class)
+                    .warn(
+                            "a patch does not clear a list that is empty in a model class field={}.{} use=Map.of(\"{}\", List.of())",
+                            field.getDeclaringClass().getSimpleName(),
+                            field.getName(),
+                            new BeanProperty(field).name());
+        }
+    }
+
+    private Member member(Field field, @Nullable Object blank) {
         if (field.getDeclaringClass().getName().startsWith("io.kubernetes.client.openapi.")) {
-            return new Member(field, empty -> true);
+            return new Member(field, empty -> {
+                warnIfSet(field, empty);
+                return true;
+            });
         }
         Object initial = blank == null ? null : valueOf(field, blank);
         return new Member(
@@ -89,7 +113,7 @@ final class ModelAdapters implements TypeAdapterFactory {
                         initial != null && Adapters.emptyCollection(initial) && initial.getClass() == empty.getClass());
     }
 
-    private static @Nullable Object valueOf(Field field, Object model) {
+    static @Nullable Object valueOf(Field field, Object model) {
         try {
             return field.get(model);
         } catch (IllegalAccessException e) {

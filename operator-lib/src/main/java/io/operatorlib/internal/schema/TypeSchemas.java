@@ -218,6 +218,9 @@ public final class TypeSchemas {
             List.of("minimum", "maximum").forEach(schema::remove);
             return schema;
         }
+        if (Fabric8Models.isText(raw)) {
+            return schema(String.class, path);
+        }
         if (raw == Duration.class) {
             JsonObject schema = schema(String.class, path);
             schema.addProperty("pattern", Durations.PATTERN);
@@ -229,7 +232,7 @@ public final class TypeSchemas {
             schema.add("enum", Json.array(forServer ? Codec.allWords(raw, names) : Codec.words(raw, names)));
             return schema;
         }
-        if (raw == Object.class || JsonElement.class.isAssignableFrom(raw)) {
+        if (raw == Object.class || JsonElement.class.isAssignableFrom(raw) || Fabric8Models.isAny(raw)) {
             return Json.parse("{\"x-kubernetes-preserve-unknown-fields\":true}");
         }
         return withCycleCheck(type, path, () -> composed(type, raw, path));

@@ -2,6 +2,10 @@ package io.operatorlib.internal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CustomResourceSubresources;
 import io.kubernetes.client.openapi.models.V1JSONSchemaProps;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** An empty list or map is written wherever leaving it out means something else. */
 class EmptyValuesTest {
@@ -131,5 +136,24 @@ class EmptyValuesTest {
 
         byte[] patch = Base64.getDecoder().decode(Json.text(Json.parse(answer), "response", "patch"));
         assertThat(new String(patch, StandardCharsets.UTF_8)).contains("\"value\":{\"allowFrom\":[]}");
+    }
+
+    @Test
+    void anEmptyListThatAModelDropsFromAPatchCausesOneWarning() {
+        var logger = (Logger) LoggerFactory.getLogger(ModelAdapters.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.WARN);
+
+        json(new V1Container().env(List.of()));
+        Codec.SHARED.encodePatch(Map.of("c", new V1Container().command(List.of())));
+        Codec.SHARED.encodePatch(Map.of("c", new V1Container().command(List.of())));
+
+        logger.detachAppender(log);
+        assertThat(log.list)
+                .singleElement()
+                .asString()
+                .contains("V1Container.command", "Map.of(\"command\", List.of())");
     }
 }

@@ -180,6 +180,13 @@ class JacksonAnnotationsTest {
     record DefaultedObject(
             @JsonProperty("other") @Default("{}") Inner inner) {}
 
+    static class FormattedBean {
+        @JsonFormat(pattern = "yyyy")
+        String year = "";
+    }
+
+    record WithBean(List<FormattedBean> beans) {}
+
     @Test
     void whatIsNotHonouredCausesOneWarningWithAdvice() {
         var logger = (Logger) LoggerFactory.getLogger(JacksonCheck.class);
@@ -190,13 +197,21 @@ class JacksonAnnotationsTest {
         logger.setLevel(Level.WARN);
         Map.of(
                         Nested.class,
-                                "@JsonUnwrapped on Flat.inner is not supported in this form: declare the components",
-                        Formatted.class, "@JsonFormat on Formatted.at",
-                        Open.class, "@JsonAnyGetter on Open.rest",
-                        Hidden.class, "@JsonProperty on Hidden.password",
-                        Computed.class, "@JsonProperty on Computed.twice",
-                        Typed.class, "@JsonTypeInfo on Typed",
-                        Value.class, "@JsonProperty on Value.name")
+                        "@JsonUnwrapped on Flat.inner is not supported in this form: declare the components",
+                        Formatted.class,
+                        "@JsonFormat on Formatted.at",
+                        WithBean.class,
+                        "@JsonFormat on FormattedBean.year",
+                        Open.class,
+                        "@JsonAnyGetter on Open.rest",
+                        Hidden.class,
+                        "@JsonProperty on Hidden.password",
+                        Computed.class,
+                        "@JsonProperty on Computed.twice",
+                        Typed.class,
+                        "@JsonTypeInfo on Typed",
+                        Value.class,
+                        "@JsonProperty on Value.name")
                 .forEach((type, message) -> {
                     kind(type);
                     kind(type);

@@ -90,11 +90,7 @@ final class OmittedEmpties {
             return;
         }
         var omitted = new ArrayList<Omitted>();
-        find(
-                List.of("spec"),
-                json.get("spec"),
-                codec.encodePatch(Map.of("spec", custom.spec())).get("spec"),
-                omitted);
+        find(List.of("spec"), json.get("spec"), codec.encodeWithEmptyComponents(custom.spec()), omitted);
         var needed = new ArrayList<Omitted>();
         var doubtful = new ArrayList<Omitted>();
         for (Omitted value : omitted) {

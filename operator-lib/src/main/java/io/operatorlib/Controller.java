@@ -5,6 +5,7 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.NamedReconciler;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * Controller.of(SITE)
  *         .owns(V1Deployment.class)
- *         .references(V1ConfigMap.class, site -> Set.of(new ResourceKey(site.meta().namespace(), site.spec().files())))
+ *         .referencesLocal(V1ConfigMap.class, site -> Set.of(site.spec().files()))
  *         .reconcile(SiteOperator::reconcile)
  * }</pre>
  *
@@ -164,14 +166,46 @@ public record Controller<S, T>(
     }
 
     /**
-     * Lets the reconciler see the objects of a type that the resource names, also in other namespaces, and reconciles it when
+     * Lets the reconciler see the objects of a type that the resource names in its own namespace, and reconciles it when
      * one of them is created, changed or deleted. The reconciler gets those that exist from {@link Observed#watched}. The operator
      * keeps no content of objects that no resource names.
      *
      * <pre>{@code
-     * controller.references(
-     *         V1Secret.class, site -> Set.of(new ResourceKey(site.meta().namespace(), site.spec().tlsSecret())))
+     * controller.referencesLocal(V1Secret.class, site -> Set.of(site.spec().tlsSecret()))
      * }</pre>
+     *
+     * @param names a pure function
+     * @throws IllegalArgumentException if the objects are in namespaces, and the resources are not
+     */
+    public <C extends KubernetesObject> Controller<S, T> referencesLocal(
+            Class<C> type, Function<Resource<S, T>, Set<String>> names) {
+        return referencesLocal(Selection.of(type), names);
+    }
+
+    /** As {@link #referencesLocal(Class, Function)}, for any kind. It may be installed later, or removed. */
+    public <C extends KubernetesObject> Controller<S, T> referencesLocal(
+            ObjectKind<C> type, Function<Resource<S, T>, Set<String>> names) {
+        return referencesLocal(Selection.of(type), names);
+    }
+
+    /** As {@link #referencesLocal(Class, Function)}, of the selected objects. One that is not selected counts as missing. */
+    public <C extends KubernetesObject, V> Controller<S, T> referencesLocal(
+            Selection<C, V> selection, Function<Resource<S, T>, Set<String>> names) {
+        boolean namespaced = KindRef.of(selection).namespaced();
+        if (namespaced && !kind.namespaced()) {
+            throw new IllegalArgumentException(kind.kind() + " has no namespace of its own: use references(...)");
+        }
+        return references(
+                selection,
+                resource -> names.apply(resource).stream()
+                        .map(name ->
+                                new ResourceKey(namespaced ? resource.meta().namespace() : "", name))
+                        .collect(Collectors.toSet()));
+    }
+
+    /**
+     * As {@link #referencesLocal(Class, Function)}, for objects in any namespace. The function decides which namespaces a
+     * resource may read through the operator. The first reference from one namespace into another is logged as a warning.
      *
      * @param names a pure function; the key of a cluster-scoped object has an empty namespace
      */

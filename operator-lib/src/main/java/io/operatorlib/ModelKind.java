@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.json.JacksonCheck;
 import io.operatorlib.internal.kube.KindRef;
 
 /**
@@ -8,7 +9,7 @@ import io.operatorlib.internal.kube.KindRef;
  *
  * <pre>{@code
  * static final ModelKind<V1Certificate> CERTIFICATE =
- *         ModelKind.of(V1Certificate.class, "cert-manager.io/v1", "Certificate");
+ *         ModelKind.of(V1Certificate.class, "cert-manager.io/v1", "Certificate", "certificates");
  * }</pre>
  *
  * @param type the class of the whole object
@@ -18,8 +19,15 @@ import io.operatorlib.internal.kube.KindRef;
 public record ModelKind<O extends KubernetesObject>(
         Class<O> type, String apiVersion, String kind, String plural, boolean namespaced) implements ObjectKind<O> {
 
-    /** A namespaced kind with the usual English plural. */
+    /** A namespaced kind, with the plural that {@code kubectl api-resources} shows. */
+    public static <O extends KubernetesObject> ModelKind<O> of(
+            Class<O> type, String apiVersion, String kind, String plural) {
+        return of(type, apiVersion, kind).plural(plural);
+    }
+
+    /** A namespaced kind with the usual English plural. Prefer to state the plural, because the generated roles contain it. */
     public static <O extends KubernetesObject> ModelKind<O> of(Class<O> type, String apiVersion, String kind) {
+        JacksonCheck.check(type);
         KindRef assumed = KindRef.assumed(apiVersion, kind);
         return new ModelKind<>(type, apiVersion, kind, assumed.plural(), assumed.namespaced());
     }

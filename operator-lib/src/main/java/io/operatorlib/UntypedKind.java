@@ -10,7 +10,8 @@ import java.util.Map;
  * A kind whose objects have no Java class of their own. They are client-java's {@link DynamicKubernetesObject}s.
  *
  * <pre>{@code
- * static final UntypedKind SERVICE_MONITOR = UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor");
+ * static final UntypedKind SERVICE_MONITOR =
+ *         UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors");
  * }</pre>
  *
  * @param apiVersion {@code group/version}
@@ -19,7 +20,12 @@ import java.util.Map;
 public record UntypedKind(String apiVersion, String kind, String plural, boolean namespaced)
         implements ObjectKind<DynamicKubernetesObject> {
 
-    /** A namespaced kind with the usual English plural. */
+    /** A namespaced kind, with the plural that {@code kubectl api-resources} shows. */
+    public static UntypedKind of(String apiVersion, String kind, String plural) {
+        return of(apiVersion, kind).plural(plural);
+    }
+
+    /** A namespaced kind with the usual English plural. Prefer to state the plural, because the generated roles contain it. */
     public static UntypedKind of(String apiVersion, String kind) {
         KindRef assumed = KindRef.assumed(apiVersion, kind);
         return new UntypedKind(apiVersion, kind, assumed.plural(), assumed.namespaced());

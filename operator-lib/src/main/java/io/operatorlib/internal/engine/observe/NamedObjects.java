@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     private final ResourceCache<S, T> resources;
     private final KeyIndex index = new KeyIndex(); // from resources to objects
     private final Set<ResourceKey> unreadable = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** Carries the function of {@link Controller#references}, because the public relations cannot become more. */
     public record Names<S, T, V>(Function<Resource<S, T>, Set<ResourceKey>> keys)
@@ -123,6 +125,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
                         selector.kind().kind() + " " + key,
                         "the operator may not watch the namespace " + key.namespace() + ": install its Role there");
             }
+            warnIfInOtherNamespace(resource.key(), key);
             Optional<StoredObject> cached = cache.get(key);
             Optional<StoredObject> whole = cached.flatMap(cache::withContent);
             if (!whole.equals(cached) && !index.isTarget(key)) {
@@ -131,6 +134,20 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
             whole.ifPresent(object -> found.add(read(object)));
         }
         return found;
+    }
+
+    private void warnIfInOtherNamespace(ResourceKey resource, ResourceKey object) {
+        if (!resource.namespace().isEmpty()
+                && !object.namespace().isEmpty()
+                && !object.namespace().equals(resource.namespace())
+                && !warned.getAndSet(true)) {
+            LOG.warn(
+                    "a resource reads an object of another namespace: unless its author may do that, use"
+                            + " referencesLocal(...) resource={} kind={} object={}",
+                    resource,
+                    selector.kind().kind(),
+                    object);
+        }
     }
 
     private V read(StoredObject object) {

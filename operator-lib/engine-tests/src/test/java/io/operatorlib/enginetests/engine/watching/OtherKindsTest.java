@@ -16,6 +16,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
+import io.operatorlib.ModelKind;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -247,5 +248,16 @@ class OtherKindsTest {
                         + "  verbs: [create, patch, delete]")
                 .contains("resources: [redis]")
                 .contains("resources: [clusterissuers]");
+    }
+
+    @Test
+    void theRolesContainThePluralsThatAreStated() {
+        var controller = Controller.of(World.GREETING)
+                .owns(UntypedKind.of("a.example.com/v1", "Redis", "redis"))
+                .owns(ModelKind.of(OtherKinds.Letter.class, "b.example.com/v1", "Card", "mail"))
+                .reconcile(seen -> Plan.withoutStatus());
+
+        assertThat(Operator.named("greeter").controller(controller).rbacManifests())
+                .contains("[redis]", "[mail]");
     }
 }

@@ -1,6 +1,7 @@
 package io.operatorlib.enginetests.engine.watching;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -26,6 +27,7 @@ import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
+import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
@@ -373,5 +375,49 @@ class ReferencesTest {
         world.greet("g1", "");
 
         assertShown(3, 2);
+    }
+
+    @Test
+    void aLocalReferenceFollowsOnlyTheObjectInTheNamespaceOfItsResource() {
+        world.post("/api/v1/namespaces", "{'metadata':{'name':'vault'}}");
+        site.secret("vault/a", "12");
+        world.greet("g0", "a");
+        world.greet("g1", "vault/a");
+        site.start(Controller.of(World.GREETING)
+                .referencesLocal(
+                        V1Secret.class,
+                        greeting -> Set.of(String.valueOf(greeting.spec().text())))
+                .reconcile(SecretsWorld::plan));
+        assertShown(0, 0);
+
+        site.secret("a", "1");
+        assertShown(1, 0);
+    }
+
+    @Test
+    void aClusterScopedResourceHasNoLocalSecrets() {
+        assertThatThrownBy(() ->
+                        Controller.of(World.GREETING.clusterScoped()).referencesLocal(V1Secret.class, any -> Set.of()))
+                .hasMessageContaining("use references");
+    }
+
+    @Test
+    void referencesIntoAnotherNamespaceCauseOneWarning() {
+        var logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(NamedObjects.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(ch.qos.logback.classic.Level.WARN);
+        try {
+            site.start(Way.DECLARED.controller());
+            for (String secret : List.of("near", "far/a", "far/b")) {
+                world.greet(secret.replace('/', '-'), secret);
+                site.pass();
+            }
+        } finally {
+            logger.setLevel(null);
+            logger.detachAppender(log);
+        }
+        assertThat(log.list).singleElement().asString().contains("referencesLocal", "object=far/a");
     }
 }

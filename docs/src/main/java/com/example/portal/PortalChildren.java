@@ -26,8 +26,8 @@ import java.util.Map;
 /** The desired objects of one Portal. */
 record PortalChildren(Observed<?, ?> seen, String name, PortalSpec spec) {
     static final String INSTANCE = "app.kubernetes.io/instance";
-    static final UntypedKind MONITOR = UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor");
-    static final UntypedKind ROUTE = UntypedKind.of("route.openshift.io/v1", "Route");
+    static final UntypedKind MONITOR = UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors");
+    static final UntypedKind ROUTE = UntypedKind.of("route.openshift.io/v1", "Route", "routes");
 
     Map<String, String> labels() {
         return Map.of(PortalOperator.MANAGED_BY, PortalOperator.NAME, INSTANCE, name);

@@ -14,7 +14,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
 import io.operatorlib.Selection;
 import java.util.Set;
@@ -31,13 +30,14 @@ final class PortalReconciler {
                 .owns(managed(V1Ingress.class))
                 .owns(PortalChildren.ROUTE)
                 .owns(PortalChildren.MONITOR)
-                .references(Selection.of(V1Secret.class).withField("type", "kubernetes.io/tls"), PortalReconciler::tls)
+                .referencesLocal(
+                        Selection.of(V1Secret.class).withField("type", "kubernetes.io/tls"), PortalReconciler::tls)
                 .reconcile(PortalReconciler::reconcile);
     }
 
-    private static Set<ResourceKey> tls(Resource<PortalSpec, PortalStatus> portal) {
+    private static Set<String> tls(Resource<PortalSpec, PortalStatus> portal) {
         String secret = portal.spec().tlsSecret();
-        return secret == null ? Set.of() : Set.of(new ResourceKey(portal.meta().namespace(), secret));
+        return secret == null ? Set.of() : Set.of(secret);
     }
 
     // region portal-reconcile

@@ -47,7 +47,7 @@ final class TenantReconciler {
     static Controller<TenantSpec, TenantStatus> controller(Tenants api) {
         return Controller.of(PortalApi.TENANT)
                 .owns(PortalOperator.managed(V1Job.class))
-                .references(PORTAL, tenant -> Set.of(portal(tenant)))
+                .referencesLocal(PORTAL, tenant -> Set.of(tenant.spec().portal()))
                 .reads(V1Secret.class, Access.class, TenantReconciler::read)
                 .polls(Tenant.class, Duration.ofMinutes(1), seen -> api.get(access(seen)))
                 .handles(Change.class, (change, seen, call) -> api.change(access(seen), change, call.timeout(TIMEOUT)))

@@ -16,7 +16,8 @@ final class CustomResourceExamples {
 
     // region untyped
     /** A kind of the Prometheus operator. */
-    static final UntypedKind SERVICE_MONITOR = UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor");
+    static final UntypedKind SERVICE_MONITOR =
+            UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors");
 
     static Plan<SiteStatus> monitored(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
         var labels = Map.of("site", seen.meta().name());

@@ -26,7 +26,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
@@ -182,7 +181,7 @@ public final class SiteOperator {
                 .owns(V1Deployment.class)
                 .owns(V1Service.class)
                 // region watches
-                .references(V1ConfigMap.class, SiteOperator::files)
+                .referencesLocal(V1ConfigMap.class, SiteOperator::files)
                 // endregion
                 // region observe
                 .polls(
@@ -198,8 +197,8 @@ public final class SiteOperator {
     }
 
     // region serves
-    private static Set<ResourceKey> files(Resource<SiteSpec, SiteStatus> site) {
-        return Set.of(new ResourceKey(site.meta().namespace(), site.spec().files()));
+    private static Set<String> files(Resource<SiteSpec, SiteStatus> site) {
+        return Set.of(site.spec().files());
     }
     // endregion
     // endregion

@@ -54,10 +54,7 @@ final class WatchExamples {
         var files = Selection.of(V1ConfigMap.class)
                 .withLabel("example.com/serve", "true")
                 .transform(SiteFiles.class, SiteFiles::of);
-        return controller.references(
-                files,
-                site -> Set.of(
-                        new ResourceKey(site.meta().namespace(), site.spec().files())));
+        return controller.referencesLocal(files, site -> Set.of(site.spec().files()));
     }
     // endregion
 

@@ -27,7 +27,7 @@ public final class Backups {
                         .owns(Selection.of(V1ConfigMap.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
                         .watches(BackupJob.SELECTION, BackupJob::backup)
                         .watches(BackupPod.SELECTION, BackupPod::backup)
-                        .references(ClusterCopy.SELECTION, SnapshotSource::cluster)
+                        .referencesLocal(ClusterCopy.SELECTION, SnapshotSource::cluster)
                         .watches(MemberEncryption.SELECTION, SnapshotSource::hasMember)
                         .watches(SnapshotRequest.SELECTION, SnapshotRequest::target)
                         .gauges(BackupGauges::of))

@@ -27,7 +27,7 @@ record ClusterCopy(String namespace, String name, String uid, int size, String j
 
     /** The clusters, without the fields that only the operator writes. */
     static final Selection<DynamicKubernetesObject, ClusterCopy> SELECTION = Selection.of(
-                    UntypedKind.of(EtcdCluster.GROUP + "/v1", "EtcdCluster"))
+                    UntypedKind.of(EtcdCluster.GROUP + "/v1", "EtcdCluster", "etcdclusters"))
             .transform(ClusterCopy.class, cluster -> of(cluster.getRaw()));
 
     static ClusterCopy of(JsonObject cluster) {

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.backup;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
-import io.operatorlib.ResourceKey;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.ArrayList;
@@ -122,8 +121,8 @@ record SnapshotSource(
     }
 
     /** The cluster of a backup. */
-    static Set<ResourceKey> cluster(Resource<BackupSpec, BackupStatus> backup) {
-        return Set.of(new ResourceKey(backup.meta().namespace(), name(backup)));
+    static Set<String> cluster(Resource<BackupSpec, BackupStatus> backup) {
+        return Set.of(name(backup));
     }
 
     private static String name(Resource<BackupSpec, BackupStatus> backup) {

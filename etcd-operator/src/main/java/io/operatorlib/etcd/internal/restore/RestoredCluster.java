@@ -30,7 +30,7 @@ record RestoredCluster(
     }
 
     static final Selection<DynamicKubernetesObject, RestoredCluster> SELECTION = Selection.of(
-                    UntypedKind.of(EtcdCluster.GROUP + "/v1", "EtcdCluster"))
+                    UntypedKind.of(EtcdCluster.GROUP + "/v1", "EtcdCluster", "etcdclusters"))
             .transform(RestoredCluster.class, cluster -> of(cluster.getRaw()));
 
     static RestoredCluster of(JsonObject cluster) {

@@ -30,7 +30,7 @@ public final class Restores {
     public static Controller<RestoreSpec, RestoreStatus> controller(OperatorImage image) {
         return image.watchedBy(Controller.of(RestoreSpec.KIND)
                         .owns(RestoreRequest.SELECTION)
-                        .references(RestoredCluster.SELECTION, Restores::cluster)
+                        .referencesLocal(RestoredCluster.SELECTION, Restores::cluster)
                         .watches(
                                 Progress.SELECTION,
                                 (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))
@@ -38,11 +38,9 @@ public final class Restores {
                 .reconcile(seen -> RestoreReconciler.plan(seen, image.in(seen)));
     }
 
-    private static Set<ResourceKey> cluster(Resource<RestoreSpec, RestoreStatus> restore) {
+    private static Set<String> cluster(Resource<RestoreSpec, RestoreStatus> restore) {
         String cluster = restore.spec().cluster();
-        return cluster == null
-                ? Set.of()
-                : Set.of(new ResourceKey(restore.meta().namespace(), cluster));
+        return cluster == null ? Set.of() : Set.of(cluster);
     }
 
     private static boolean concerns(Resource<RestoreSpec, RestoreStatus> restore, String namespace, String cluster) {

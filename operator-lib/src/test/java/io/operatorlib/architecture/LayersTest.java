@@ -125,4 +125,16 @@ class LayersTest {
                 .resideInAnyPackage("io.operatorlib.internal.engine..", "io.operatorlib.internal.http..")
                 .check(CLASSES);
     }
+
+    @Test
+    void everyLoggerAlsoWorksWithoutABackend() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.operatorlib.internal.log")
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("org.slf4j.LoggerFactory")
+                .because("loggers come from Loggers.get")
+                .check(CLASSES);
+    }
 }

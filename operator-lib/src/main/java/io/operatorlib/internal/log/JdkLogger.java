@@ -1,0 +1,67 @@
+package io.operatorlib.internal.log;
+
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Marker;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+
+/** Logs through {@code java.util.logging}, which by default writes INFO and above to standard error. */
+final class JdkLogger extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1;
+
+    private final transient Logger target;
+
+    JdkLogger(String name) {
+        this.name = name;
+        this.target = Logger.getLogger(name);
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+        return target.isLoggable(Level.FINEST);
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+        return target.isLoggable(Level.FINE);
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+        return target.isLoggable(Level.INFO);
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+        return target.isLoggable(Level.WARNING);
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+        return target.isLoggable(Level.SEVERE);
+    }
+
+    @Override
+    protected String getFullyQualifiedCallerName() {
+        return JdkLogger.class.getName();
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+            org.slf4j.event.Level level,
+            @Nullable Marker marker,
+            String pattern,
+            Object @Nullable [] arguments,
+            @Nullable Throwable thrown) {
+        Level ofJdk = switch (level) {
+            case TRACE -> Level.FINEST;
+            case DEBUG -> Level.FINE;
+            case INFO -> Level.INFO;
+            case WARN -> Level.WARNING;
+            case ERROR -> Level.SEVERE;
+        };
+        target.logp(ofJdk, name, null, MessageFormatter.basicArrayFormat(pattern, arguments), thrown);
+    }
+}

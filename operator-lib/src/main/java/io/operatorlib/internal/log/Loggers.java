@@ -1,0 +1,30 @@
+package io.operatorlib.internal.log;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
+import org.slf4j.helpers.SubstituteLogger;
+
+/**
+ * Creates the loggers of the library: those of SLF4J, or of the JDK if the program has no SLF4J backend. A backend as a
+ * dependency of the library would compete with the program's own.
+ */
+public final class Loggers {
+    private Loggers() {}
+
+    public static Logger get(Class<?> type) {
+        Logger logger = LoggerFactory.getLogger(type);
+        // SLF4J returns a substitute while another thread initializes it
+        boolean maybeSilent = logger instanceof NOPLogger || logger instanceof SubstituteLogger;
+        return maybeSilent && lacksBackend() ? new JdkLogger(type.getName()) : logger;
+    }
+
+    /** A program with slf4j-nop has chosen silence. SLF4J 1 lacks the superclass of {@link JdkLogger}. */
+    private static boolean lacksBackend() {
+        ClassLoader loader = LoggerFactory.class.getClassLoader();
+        return loader != null
+                && System.getProperty("slf4j.provider") == null
+                && loader.getResource("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") == null
+                && loader.getResource("org/slf4j/helpers/LegacyAbstractLogger.class") != null;
+    }
+}

@@ -80,7 +80,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
                 Thread.currentThread().interrupt();
             }
         };
-        var thread = new Thread(waiting, operator.name() + "-keep-alive");
+        var thread = new Thread(waiting, operator.name() + " keeps the JVM alive");
         thread.setDaemon(false);
         thread.start();
         return latch;

@@ -9,6 +9,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The versioned configuration that an operator gives to its agents: a record in a ConfigMap. The operator writes it with
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * network was interrupted must learn soon that it works again.
  */
 public final class AgentConfig<T> {
-    private static final Logger LOG = LoggerFactory.getLogger(AgentConfig.class);
+    private static final Logger LOG = Loggers.get(AgentConfig.class);
 
     /** The key in the ConfigMap's data; stored in users' clusters. */
     private static final String ENTRY = "notice";

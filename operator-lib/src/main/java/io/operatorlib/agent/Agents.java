@@ -4,6 +4,7 @@ import io.operatorlib.internal.Termination;
 import io.operatorlib.internal.http.AgentClient;
 import io.operatorlib.internal.http.AgentServer;
 import io.operatorlib.internal.http.AgentToken;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP client with which an operator queries the state of its {@linkplain Agent agents}: each at its pod's address,
@@ -27,7 +27,7 @@ public final class Agents {
     /** Longer than any grace period: the kubelet kills the process first. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Agents.class);
+    private static final Logger LOG = Loggers.get(Agents.class);
 
     private final AgentClient client;
     private final AtomicBoolean warned = new AtomicBoolean();

@@ -3,12 +3,12 @@ package io.operatorlib.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows a CRD while its operator runs. Other programs may replace it by an older one, as GitOps tools do, or delete it.
@@ -52,7 +52,7 @@ public final class CrdFollower {
 
     private static final String NOT_ALLOWED = "the operator has no permission to write it";
 
-    private static final Logger LOG = LoggerFactory.getLogger(CrdFollower.class);
+    private static final Logger LOG = Loggers.get(CrdFollower.class);
 
     private final CrdClient client;
     private final CrdRegistrar registrar;

@@ -2,13 +2,13 @@ package io.operatorlib.crd;
 
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies CRDs and waits until the API server serves them.
@@ -50,7 +50,7 @@ public final class CrdRegistrar {
      */
     static final Duration PROPAGATION_DELAY = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(CrdRegistrar.class);
+    private static final Logger LOG = Loggers.get(CrdRegistrar.class);
 
     private final CrdClient client;
     private final Scheduler scheduler;

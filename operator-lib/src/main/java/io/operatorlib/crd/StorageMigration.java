@@ -9,6 +9,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.PacedRequests;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites every stored object of a kind in the current storage version, so that the other versions can be removed.
@@ -58,7 +58,7 @@ public final class StorageMigration {
     /** The number of objects that a report names: enough to see what they have in common. */
     private static final int MAX_NAMED = 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StorageMigration.class);
+    private static final Logger LOG = Loggers.get(StorageMigration.class);
 
     private final KubeClient client;
     private final Scheduler scheduler;

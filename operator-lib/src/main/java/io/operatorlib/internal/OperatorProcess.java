@@ -9,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.operatorlib.KubeApis;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
@@ -18,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs an operator as the main program of a process, with its HTTP server and a graceful shutdown. */
 public final class OperatorProcess {
@@ -34,7 +34,7 @@ public final class OperatorProcess {
 
     /** In a separate class, because a logging framework starts slowly: the connection is established meanwhile. */
     private static final class Log {
-        static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
+        static final Logger LOG = Loggers.get(OperatorProcess.class);
     }
 
     /** Prints to standard output, in UTF-8 whatever the locale is: kubectl reads it so. */

@@ -1,5 +1,6 @@
 package io.operatorlib.internal;
 
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -9,11 +10,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The scheduler for production: the machine's clock, threads and randomness. */
 public final class RealScheduler implements Scheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(RealScheduler.class);
+    private static final Logger LOG = Loggers.get(RealScheduler.class);
 
     // secure, because passwords are generated from it, too
     private final SecureRandom random = new SecureRandom();

@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.http.HealthServer;
 import io.operatorlib.internal.http.WebhookServer;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.leader.ElectionStatus;
@@ -27,14 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A running operator with all that surrounds its engine: the webhook server, the check of its permissions, and the
  * HTTP server for probes and metrics. It is ready only if each of them is.
  */
 public final class ServedOperator implements RunningOperator {
-    private static final Logger LOG = LoggerFactory.getLogger(ServedOperator.class);
+    private static final Logger LOG = Loggers.get(ServedOperator.class);
 
     private final RunningOperator engine;
     private final AccessCheck access;

@@ -1,5 +1,6 @@
 package io.operatorlib.leader;
 
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A TCP proxy before a server that does not know about Leases: it forwards data only while a condition holds, for example
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * connection needs two threads.
  */
 public final class FencingProxy implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FencingProxy.class);
+    private static final Logger LOG = Loggers.get(FencingProxy.class);
 
     /** The usual size of a socket's buffer. */
     private static final int PIECE = 64 << 10;

@@ -1,11 +1,11 @@
 package io.operatorlib.leader;
 
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Leadership as a state that another thread acquires and releases: for a program that does in a thread of its own what
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * checks {@link Leadership#leads} before each write.
  */
 public final class LeaderLatch implements LeaderTask {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderLatch.class);
+    private static final Logger LOG = Loggers.get(LeaderLatch.class);
 
     /** Each change wakes the waiting thread; this limits how long it would sleep after a missed wake-up. */
     private static final Duration WAKE_UP_AT_LATEST = Duration.ofSeconds(5);

@@ -5,6 +5,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks at the start whether the operator has the permissions that it always needs, and logs the missing ones.
@@ -27,7 +27,7 @@ public final class AccessCheck {
     /** Short, because a person grants the permissions in the log and checks whether that helped. */
     static final Duration AGAIN = Duration.ofSeconds(15);
 
-    private static final Logger LOG = LoggerFactory.getLogger(AccessCheck.class);
+    private static final Logger LOG = Loggers.get(AccessCheck.class);
 
     private static final KindRef REVIEWS =
             new KindRef("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", false);

@@ -13,6 +13,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the operator's permissions in a watched namespace that is being deleted, until its resources there are cleaned up.
@@ -44,7 +44,7 @@ public final class CleanupAccess {
     /** The finalizer, and the label whose value is the installation's name. */
     public static final String NAME = "operatorlib.io/cleanup";
 
-    private static final Logger LOG = LoggerFactory.getLogger(CleanupAccess.class);
+    private static final Logger LOG = Loggers.get(CleanupAccess.class);
     private static final KindRef BINDINGS =
             new KindRef("rbac.authorization.k8s.io", "v1", "RoleBinding", "rolebindings", true);
 

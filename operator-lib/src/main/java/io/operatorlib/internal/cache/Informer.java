@@ -5,6 +5,7 @@ import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lists and watches the objects of one query, and keeps them in a {@link Store}.
@@ -83,7 +83,7 @@ public final class Informer {
      */
     static final int MAX_EMPTY_STREAMS = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
+    private static final Logger LOG = Loggers.get(Informer.class);
 
     private final KubeClient client;
     private final Scheduler scheduler;

@@ -2,12 +2,12 @@ package io.operatorlib.internal.cache;
 
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -27,7 +27,7 @@ final class Retries {
 
     private static final Backoff BACKOFF = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Retries.class);
+    private static final Logger LOG = Loggers.get(Retries.class);
 
     private final Scheduler scheduler;
     private final ListQuery query;

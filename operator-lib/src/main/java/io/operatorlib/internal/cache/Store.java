@@ -6,6 +6,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The cached objects of a kind, with an index by owner, and the handlers that are notified of their changes. Only the
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * a handler that throws, is logged and affects no other object or handler.
  */
 public final class Store {
-    private static final Logger LOG = LoggerFactory.getLogger(Store.class);
+    private static final Logger LOG = Loggers.get(Store.class);
 
     /** In a smaller store, compression costs CPU time and saves no memory that matters. */
     private static final int UNCOMPRESSED_BYTES = 128 * 1024;

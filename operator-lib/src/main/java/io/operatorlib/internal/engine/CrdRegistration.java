@@ -10,6 +10,7 @@ import io.operatorlib.internal.engine.versions.MetadataMigration;
 import io.operatorlib.internal.engine.versions.MigrationScope;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The CRDs that an operator registers before it watches anything.
@@ -36,7 +36,7 @@ public record CrdRegistration(
         Preparation preparation,
         MigrationScope scope,
         List<Kind<?, ?>> defaulted) {
-    private static final Logger LOG = LoggerFactory.getLogger(CrdRegistration.class);
+    private static final Logger LOG = Loggers.get(CrdRegistration.class);
 
     /** Short, because a person fixes the problem and wants to see soon whether that helped. */
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);

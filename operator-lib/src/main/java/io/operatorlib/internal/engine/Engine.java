@@ -16,6 +16,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.leader.Precedence;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A running operator.
@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * <p>An engine is started once. To start an operator again, create another engine.
  */
 public final class Engine implements RunningOperator {
-    private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+    private static final Logger LOG = Loggers.get(Engine.class);
 
     /** A shorter outage of the API server does not make the operator unready. */
     private static final Duration LONGEST_TROUBLE = Duration.ofSeconds(30);

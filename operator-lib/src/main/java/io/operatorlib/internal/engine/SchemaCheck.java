@@ -15,6 +15,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks before the first reconcile that the installed CRDs can store what the operator writes. The API server drops a field of
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * know more fields than it writes.
  */
 final class SchemaCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(SchemaCheck.class);
+    private static final Logger LOG = Loggers.get(SchemaCheck.class);
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
 
     /** Short, because a person applies the CRD and waits for the operator. */

@@ -3,6 +3,7 @@ package io.operatorlib.internal.http;
 import com.google.common.cache.CacheBuilder;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.log.Loggers;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the states of agents over HTTP. Thread-safe. */
 public final class AgentClient {
@@ -26,7 +26,7 @@ public final class AgentClient {
 
     private static final Codec CODEC = new Codec();
 
-    private static final Logger LOG = LoggerFactory.getLogger(AgentClient.class);
+    private static final Logger LOG = Loggers.get(AgentClient.class);
 
     /** So many agents are remembered as named in a warning. Polls are too frequent for a warning each. */
     private static final int MOST_WARNED = 1_000;

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.log.Loggers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /debug/objects}. An operator is healthy unless
@@ -30,7 +30,7 @@ public final class HealthServer implements AutoCloseable {
     /** One each for the kubelet, the Prometheus server and a person, and some more for slow clients. */
     private static final int THREADS = 8;
 
-    private static final Logger LOG = LoggerFactory.getLogger(HealthServer.class);
+    private static final Logger LOG = Loggers.get(HealthServer.class);
 
     static final String NO_DELAY = "sun.net.httpserver.nodelay";
 

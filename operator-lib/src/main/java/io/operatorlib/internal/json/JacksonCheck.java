@@ -3,6 +3,7 @@ package io.operatorlib.internal.json;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.PreserveUnknown;
+import io.operatorlib.internal.log.Loggers;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds those of Jackson's annotations that would change the JSON form of a type, and that the codec does not honour. In a
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Elsewhere they cause a warning.
  */
 public final class JacksonCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(JacksonCheck.class);
+    private static final Logger LOG = Loggers.get(JacksonCheck.class);
 
     /** A type is checked for each kind and each schema. The annotations of the program limit the size of this set. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();

@@ -7,6 +7,7 @@ import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
+import io.operatorlib.internal.log.Loggers;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Leaves out the empty lists and maps of a model class that nobody has set. An apply would own them, and a patch would
@@ -90,7 +90,7 @@ final class ModelAdapters implements TypeAdapterFactory {
     /** A new model has an {@link ArrayList}, so the program has set any other list. Sending it would change what programs do. */
     private void warnIfSet(Field field, Object empty) {
         if (forPatches && empty instanceof List && !(empty instanceof ArrayList) && warned.add(field)) {
-            LoggerFactory.getLogger(ModelAdapters.class)
+            Loggers.get(ModelAdapters.class)
                     .warn(
                             "a patch does not clear a list that is empty in a model class field={}.{} use=Map.of(\"{}\", List.of())",
                             field.getDeclaringClass().getSimpleName(),

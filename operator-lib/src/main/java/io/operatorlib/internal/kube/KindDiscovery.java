@@ -3,6 +3,7 @@ package io.operatorlib.internal.kube;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiResponse;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the API server where it serves the kinds that are not Kubernetes' own: their plurals and scopes.
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * kind is not served; then it is looked up again. Thread-safe.
  */
 public final class KindDiscovery {
-    private static final Logger LOG = LoggerFactory.getLogger(KindDiscovery.class);
+    private static final Logger LOG = Loggers.get(KindDiscovery.class);
 
     private final KubeApi api;
     private final Map<KindRef, KindRef> found = new ConcurrentHashMap<>();

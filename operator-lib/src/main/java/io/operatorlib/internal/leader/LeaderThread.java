@@ -1,14 +1,14 @@
 package io.operatorlib.internal.leader;
 
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderTask;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The thread that does the work of one leadership. */
 final class LeaderThread {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderThread.class);
+    private static final Logger LOG = Loggers.get(LeaderThread.class);
 
     /** Work that has not ended this long after it was interrupted will probably never end. */
     private static final Duration HUNG = Duration.ofMinutes(1);

@@ -6,6 +6,7 @@ import io.operatorlib.internal.leader.LeaseMachine.Attempt;
 import io.operatorlib.internal.leader.LeaseMachine.Decision;
 import io.operatorlib.internal.leader.LeaseMachine.Leading;
 import io.operatorlib.internal.leader.LeaseMachine.Waiting;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.LeaderTask;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a leader election. One thread reads, writes and watches the Lease as {@link LeaseMachine} decides; another one,
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>A loop is started once.
  */
 public final class LeaseLoop {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseLoop.class);
+    private static final Logger LOG = Loggers.get(LeaseLoop.class);
 
     /** Enough for a healthy server to release the Lease. Otherwise the other candidates wait until it expires. */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(2);

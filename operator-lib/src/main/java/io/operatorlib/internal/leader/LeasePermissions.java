@@ -1,16 +1,16 @@
 package io.operatorlib.internal.leader;
 
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks the permissions that a leader election needs. */
 final class LeasePermissions {
-    private static final Logger LOG = LoggerFactory.getLogger(LeasePermissions.class);
+    private static final Logger LOG = Loggers.get(LeasePermissions.class);
 
     private static final List<String> NEEDED = List.of("get", "create", "update");
     private static final List<String> USEFUL = List.of("watch");

@@ -5,6 +5,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.KubeApi;
@@ -17,7 +18,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes a leader give way to the leader of another Lease: a shard to the operator without shards, and a process outside the cluster
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * permission to list Leases.
  */
 public final class Precedence {
-    private static final Logger LOG = LoggerFactory.getLogger(Precedence.class);
+    private static final Logger LOG = Loggers.get(Precedence.class);
 
     private final LeaderElection election;
     private final LeaseScope scope;

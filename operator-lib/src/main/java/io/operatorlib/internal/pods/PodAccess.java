@@ -11,6 +11,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the pods and claims of a workload, where the operator's roles allow that. It asks first, so that an operator without
@@ -36,7 +36,7 @@ public final class PodAccess {
     private static final Duration ASK_AGAIN = Duration.ofMinutes(5);
 
     private static final int FORBIDDEN = 403;
-    private static final Logger LOG = LoggerFactory.getLogger(PodAccess.class);
+    private static final Logger LOG = Loggers.get(PodAccess.class);
 
     private final KubeClient client;
     private final Scheduler scheduler;

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.crd.Default;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.log.Loggers;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -29,7 +30,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The attributes of an Immutables value, from its interface or abstract class. An attribute is an accessor that the
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * @param computed the names of the other accessors
  */
 record Attributes(List<SchemaProperty> properties, List<String> computed) {
-    private static final Logger LOG = LoggerFactory.getLogger(Attributes.class);
+    private static final Logger LOG = Loggers.get(Attributes.class);
     private static final Map<Class<?>, Class<?>> PLAIN = Map.of(
             OptionalInt.class, Integer.class, OptionalLong.class, Long.class, OptionalDouble.class, Double.class);
 

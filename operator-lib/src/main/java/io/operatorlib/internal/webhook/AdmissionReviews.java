@@ -12,6 +12,7 @@ import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.log.Loggers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers the AdmissionReviews of an API server. Thread-safe.
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * request only. A kind without a function is allowed with a warning: another release has registered it.
  */
 public final class AdmissionReviews {
-    private static final Logger LOG = LoggerFactory.getLogger(AdmissionReviews.class);
+    private static final Logger LOG = Loggers.get(AdmissionReviews.class);
     private static final String API_VERSION = "admission.k8s.io/v1";
     private static final String KIND = "AdmissionReview";
 

@@ -7,6 +7,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the two webhook configurations of an operator up to date.
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Limits.</b> Two releases with different webhooks overwrite each other's entries until one of them has ended.
  */
 final class AdmissionSync {
-    private static final Logger LOG = LoggerFactory.getLogger(AdmissionSync.class);
+    private static final Logger LOG = Loggers.get(AdmissionSync.class);
 
     private final KubeClient client;
     private final AdmissionRules rules;

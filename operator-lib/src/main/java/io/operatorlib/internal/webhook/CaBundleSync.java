@@ -9,11 +9,11 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the webhook and its CA bundle up to date in the CRDs. It changes nothing else in a CRD, and does not change a
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class CaBundleSync {
     private static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
-    private static final Logger LOG = LoggerFactory.getLogger(CaBundleSync.class);
+    private static final Logger LOG = Loggers.get(CaBundleSync.class);
 
     private final KubeClient client;
     private final List<Crd> crds;

@@ -6,11 +6,11 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the certificates of a webhook in a Secret that all replicas share.
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class CertificateSecret {
     static final KindRef SECRETS = new KindRef("", "v1", "Secret", "secrets", true);
 
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateSecret.class);
+    private static final Logger LOG = Loggers.get(CertificateSecret.class);
 
     /** Other replicas write the Secret at most a few times during a rotation. */
     private static final int ATTEMPTS = 5;

@@ -9,6 +9,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.http.WebhookServer;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.net.InetAddress;
@@ -25,7 +26,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the webhook server of this process: its certificates, its entry in the CRDs, the served versions, and the
@@ -62,7 +62,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
     /** The port of the Service in front of the replicas. */
     static final int SERVICE_PORT = 443;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConversionWebhookManager.class);
+    private static final Logger LOG = Loggers.get(ConversionWebhookManager.class);
 
     /**
      * The intervals of a webhook manager.

@@ -11,13 +11,13 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ensures that the API server serves a version only while every webhook behind the Service converts it. This matters
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class ServedVersions {
     private static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
-    private static final Logger LOG = LoggerFactory.getLogger(ServedVersions.class);
+    private static final Logger LOG = Loggers.get(ServedVersions.class);
 
     private final KubeClient client;
     private final List<Crd> crds;

@@ -1,15 +1,15 @@
 package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Tracing;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls the tracing hook of a user. Where the hook throws, that is logged, and the reconcile continues without a trace.
  */
 public final class SafeTrace implements Tracing.Trace {
-    private static final Logger LOG = LoggerFactory.getLogger(SafeTrace.class);
+    private static final Logger LOG = Loggers.get(SafeTrace.class);
 
     private Tracing.Trace trace;
 

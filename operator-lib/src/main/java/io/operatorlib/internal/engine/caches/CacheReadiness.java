@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.caches;
 
 import io.operatorlib.internal.cache.Informer;
+import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits until the caches are fit to be observed, and knows the namespaces for which they are not.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * has made the list for which the others were awaited.
  */
 public final class CacheReadiness {
-    private static final Logger LOG = LoggerFactory.getLogger(CacheReadiness.class);
+    private static final Logger LOG = Loggers.get(CacheReadiness.class);
 
     /** The interval between warnings while a cache does not sync. */
     private static final int WARN_EVERY_SECONDS = 30;

@@ -8,6 +8,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the Events that plans emit.
@@ -45,7 +45,7 @@ public final class EventRecorder {
     /** An Event that comes and goes every second needs no more than one write in a few minutes. */
     static final Duration SERIES = Duration.ofMinutes(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
+    private static final Logger LOG = Loggers.get(EventRecorder.class);
 
     /** After this time a permission that was granted meanwhile is used. Each try is a refused request in the audit log. */
     private static final Duration CORE_RETRY = Duration.ofHours(1);

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.external;
 
 import io.operatorlib.EventSource;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the event sources of an engine, each in its own thread, and restarts those that end.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * ignores the interrupt must not delay the release of the Lease.
  */
 public final class EventSources {
-    private static final Logger LOG = LoggerFactory.getLogger(EventSources.class);
+    private static final Logger LOG = Loggers.get(EventSources.class);
 
     /** A broken connection is opened again soon; a broker that is down gets one attempt a minute. */
     private static final Backoff RESTART = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));

@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.write.PlanExecutor;
 import io.operatorlib.internal.engine.write.PlanExecutor.PlannedAction;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -30,14 +31,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls the state of external systems in the background, each poll in its own thread.
  * {@link ExternalStateTable} decides when.
  */
 public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListener {
-    private static final Logger LOG = LoggerFactory.getLogger(ExternalStatePoller.class);
+    private static final Logger LOG = Loggers.get(ExternalStatePoller.class);
 
     /** The least time between two polls of a source, so that it has time for other clients. */
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(50);

@@ -5,14 +5,14 @@ import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
+import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** The log of one controller, with one line for each reconcile. */
 public final class LoopLog {
-    private static final Logger LOG = LoggerFactory.getLogger(LoopLog.class);
+    private static final Logger LOG = Loggers.get(LoopLog.class);
 
     private final String controller;
 

@@ -8,6 +8,7 @@ import io.operatorlib.Measure;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.log.Loggers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The gauges that a controller defines for its resources. Each shows the last value of a live resource; the gauges of a
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Limits.</b> {@link #MOST} gauges for each resource; further ones are not shown.
  */
 public final class ResourceGauges<S, T> {
-    private static final Logger LOG = LoggerFactory.getLogger(ResourceGauges.class);
+    private static final Logger LOG = Loggers.get(ResourceGauges.class);
 
     /** More than a dashboard shows. A thousand resources make 32,000 series, which one Prometheus server can scrape. */
     private static final int MOST = 32;

@@ -14,6 +14,7 @@ import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.log.Loggers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +29,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The objects that resources name, as {@link Controller#references} declares them. A resource finds its objects by their keys, and
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * resources that name it, and no others.
  */
 public final class NamedObjects<S, T, C extends KubernetesObject, V> implements RelatedObjects<S, T, C, V>, Interest {
-    private static final Logger LOG = LoggerFactory.getLogger(NamedObjects.class);
+    private static final Logger LOG = Loggers.get(NamedObjects.class);
 
     private final Selection<C, V> selection;
     private final WatchSelector selector;

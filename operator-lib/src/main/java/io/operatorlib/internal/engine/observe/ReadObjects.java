@@ -9,6 +9,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The objects that the polls of one {@link Controller#reads} request.
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Limits.</b> The content of an object is kept while the last poll of some resource has asked for it.
  */
 final class ReadObjects {
-    private static final Logger LOG = LoggerFactory.getLogger(ReadObjects.class);
+    private static final Logger LOG = Loggers.get(ReadObjects.class);
 
     /** A permission is seldom granted later, and each refusal is a line in the audit log. */
     private static final Duration ASK_AGAIN = Duration.ofMinutes(30);

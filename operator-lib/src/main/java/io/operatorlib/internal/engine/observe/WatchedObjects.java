@@ -16,6 +16,7 @@ import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ObjectCodec;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The objects of one type that a controller watches with a mapper or a predicate, and which resources they concern.
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * resource does not learn of it.
  */
 public final class WatchedObjects<S, T, C extends KubernetesObject, V> implements RelatedObjects<S, T, C, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
+    private static final Logger LOG = Loggers.get(WatchedObjects.class);
 
     /** If an observation lacks the content of more objects, one list is faster than a request for each. */
     private static final int MOST_REQUESTS = 64;

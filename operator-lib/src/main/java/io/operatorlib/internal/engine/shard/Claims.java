@@ -15,6 +15,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.leader.OtherLeases;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -33,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Claims the resources that a shard selects. Its controllers see only those that it holds.
@@ -61,7 +61,7 @@ import org.slf4j.LoggerFactory;
  * so the wait does not cover a watch that lags for longer.
  */
 public final class Claims {
-    private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
+    private static final Logger LOG = Loggers.get(Claims.class);
 
     /** The interval between two reads of another Lease, and between two attempts of a claim. */
     private static final Duration AGAIN = Duration.ofSeconds(2);

@@ -13,6 +13,7 @@ import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records in a resource which installation has to clean it up if its namespace loses the labels that selected it. A finalizer
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * name and its namespace labels, as in {@code greeter,team=web}. An operator without such labels removes it.
  */
 public final class CleanupMarks {
-    private static final Logger LOG = LoggerFactory.getLogger(CleanupMarks.class);
+    private static final Logger LOG = Loggers.get(CleanupMarks.class);
     public static final String PREFIX = "cleanup.operatorlib.io/";
 
     private final String operator;

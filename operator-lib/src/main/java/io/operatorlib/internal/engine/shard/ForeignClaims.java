@@ -11,6 +11,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.leader.OtherLeases;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
@@ -27,7 +28,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an operator without shards away from the resources that shards hold, and takes them over when those have stopped.
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * permission to patch resources, a claim counts as removed.
  */
 public final class ForeignClaims {
-    private static final Logger LOG = LoggerFactory.getLogger(ForeignClaims.class);
+    private static final Logger LOG = Loggers.get(ForeignClaims.class);
 
     /** Each removal of claims makes a running shard list its caches, so the waits double up to this one. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);

@@ -9,6 +9,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import java.util.Collections;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Releases the resources that a shard holds and no longer selects. They are still in its cache, which selects by the claim.
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * {@link Claims} has taken back for its cleanup stays.
  */
 public final class Releases {
-    private static final Logger LOG = LoggerFactory.getLogger(Releases.class);
+    private static final Logger LOG = Loggers.get(Releases.class);
 
     private final ShardSettings shard;
     private final KubeClient client;

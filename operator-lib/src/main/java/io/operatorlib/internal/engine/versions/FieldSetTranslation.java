@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.log.Loggers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Translates the field set of a manager from a spoke to the hub, so that it still owns the fields that were renamed or moved.
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * @param hub the same for the hub
  */
 record FieldSetTranslation(Conversion<?, ?> conversion, JsonObject spoke, JsonObject hub) {
-    private static final Logger LOG = LoggerFactory.getLogger(FieldSetTranslation.class);
+    private static final Logger LOG = Loggers.get(FieldSetTranslation.class);
     private static final String ITSELF = ".";
     private static final String METADATA = "f:metadata";
 

@@ -12,6 +12,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.PacedRequests;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the versions that a CRD no longer serves by the hub, in the {@code managedFields} of its resources and in the owner
@@ -47,7 +47,7 @@ public final class MetadataMigration {
     private static final int CONFLICTS = 5;
 
     private static final String MANAGED_FIELDS = "managedFields";
-    private static final Logger LOG = LoggerFactory.getLogger(MetadataMigration.class);
+    private static final Logger LOG = Loggers.get(MetadataMigration.class);
 
     private final KubeClient client;
     private final Scheduler scheduler;

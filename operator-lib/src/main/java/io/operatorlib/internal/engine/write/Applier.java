@@ -14,10 +14,10 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out a server-side apply, unless it would change nothing.
@@ -40,7 +40,7 @@ final class Applier {
 
     private static final int UNPROCESSABLE = 422;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+    private static final Logger LOG = Loggers.get(Applier.class);
 
     private final Writer writer;
     private final Owners owners;

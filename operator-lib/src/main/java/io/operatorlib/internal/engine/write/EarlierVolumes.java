@@ -36,6 +36,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps new random values away from the volumes that an earlier resource of the same name has left.
@@ -68,7 +68,7 @@ final class EarlierVolumes {
     private static final int MOST_ORDINALS = 10;
 
     private static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
-    private static final Logger LOG = LoggerFactory.getLogger(EarlierVolumes.class);
+    private static final Logger LOG = Loggers.get(EarlierVolumes.class);
 
     private final Caches caches;
     private final Writer writer;

@@ -10,6 +10,7 @@ import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Texts;
+import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The names under which the controllers of an operator apply objects. An apply removes the fields that the same manager
@@ -48,7 +48,7 @@ public final class FieldManagers {
 
     private static final int LONGEST_KIND = 60;
 
-    private static final Logger LOG = LoggerFactory.getLogger(FieldManagers.class);
+    private static final Logger LOG = Loggers.get(FieldManagers.class);
 
     private final String operator;
     private final String prefix;

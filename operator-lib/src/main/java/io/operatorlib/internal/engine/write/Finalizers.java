@@ -13,17 +13,17 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stores and removes the finalizers that a controller declares. Those of others are never changed. */
 final class Finalizers {
-    private static final Logger LOG = LoggerFactory.getLogger(Finalizers.class);
+    private static final Logger LOG = Loggers.get(Finalizers.class);
 
     private final Controller<?, ?> controller;
     private final Writer writer;

@@ -13,6 +13,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.log.Loggers;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the {@link RememberedValues} of a controller's resources.
@@ -41,7 +41,7 @@ final class Memory {
     /** The operator may not write the status, the kind has none, or its schema refuses the condition. */
     private static final Set<Integer> NO_PLACE = Set.of(400, 403, 404, 422);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Memory.class);
+    private static final Logger LOG = Loggers.get(Memory.class);
 
     private final KindRef kind;
     private final boolean hasConditions;

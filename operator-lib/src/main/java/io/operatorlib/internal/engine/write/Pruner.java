@@ -24,6 +24,7 @@ import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +36,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the children that a plan no longer contains.
@@ -55,7 +55,7 @@ final class Pruner {
     private static final Duration SIBLING_WAIT = Duration.ofSeconds(3);
 
     private static final String UNWATCHED = "child";
-    private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);
+    private static final Logger LOG = Loggers.get(Pruner.class);
 
     private final Controller<?, ?> controller;
     private final KindRef primary;

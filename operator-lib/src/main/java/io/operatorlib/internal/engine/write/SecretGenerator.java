@@ -23,6 +23,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
@@ -35,7 +36,6 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates a Secret with random values once, and keeps the rest of it up to date.
@@ -52,7 +52,7 @@ final class SecretGenerator<S, T> {
     private static final Duration UNWATCHED = Duration.ofMinutes(1);
 
     private static final KindRef SECRETS = BuiltInKinds.of(V1Secret.class);
-    private static final Logger LOG = LoggerFactory.getLogger(SecretGenerator.class);
+    private static final Logger LOG = Loggers.get(SecretGenerator.class);
 
     private final StepRunner<S, T> runner;
     private final Caches caches;

@@ -22,6 +22,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.util.List;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the status of a resource, if it has to change.
@@ -55,7 +55,7 @@ public final class StatusWriter<S, T> {
     /** A controller has a few types of conditions. More than this many are names of objects. */
     private static final int MOST_TYPES = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
+    private static final Logger LOG = Loggers.get(StatusWriter.class);
 
     private final Kind<S, T> kind;
     private final Set<String> finalizers;

@@ -19,6 +19,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.pods.HeldPods;
 import io.operatorlib.internal.pods.PodAccess;
 import io.operatorlib.internal.pods.Revision;
@@ -27,7 +28,6 @@ import io.operatorlib.spi.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies a workload whose replicas belong to an autoscaler, a StatefulSet that may be replaced, or the Job of a rollout.
@@ -42,7 +42,7 @@ final class WorkloadApplier<S, T> {
     /** Marks a 0 that the operator applies only because somebody else has set it. */
     private static final String KEPT = "operatorlib.io/kept-replicas";
 
-    private static final Logger LOG = LoggerFactory.getLogger(WorkloadApplier.class);
+    private static final Logger LOG = Loggers.get(WorkloadApplier.class);
 
     private final StepRunner<S, T> runner;
     private final Writer writer;

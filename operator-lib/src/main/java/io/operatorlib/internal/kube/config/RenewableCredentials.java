@@ -1,5 +1,6 @@
 package io.operatorlib.internal.kube.config;
 
+import io.operatorlib.internal.log.Loggers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The current credentials, renewed before they expire.
@@ -34,7 +34,7 @@ final class RenewableCredentials {
     private static final int PAUSE_SECONDS = 10;
     static final Duration PAUSE = Duration.ofSeconds(PAUSE_SECONDS);
 
-    private static final Logger LOG = LoggerFactory.getLogger(RenewableCredentials.class);
+    private static final Logger LOG = Loggers.get(RenewableCredentials.class);
 
     /** Where credentials come from. */
     @FunctionalInterface

@@ -19,7 +19,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
-import io.operatorlib.internal.engine.write.PlanExecutor;
+import io.operatorlib.internal.engine.plan.PlanExecutor;
 import io.operatorlib.internal.engine.write.StatusWriter;
 import io.operatorlib.internal.engine.write.StepRunner;
 import io.operatorlib.internal.engine.write.Writer;
@@ -69,7 +69,8 @@ final class KeyReconciler<S, T> {
         this.context = context;
         this.state = state;
         this.scheduler = context.scheduler;
-        this.workloads = new WorkloadInspector(controller, context.managers.numberInKind(name), context.client, scheduler);
+        this.workloads =
+                new WorkloadInspector(controller, context.managers.numberInKind(name), context.client, scheduler);
         var writer = new Writer(
                 context.client,
                 scheduler,

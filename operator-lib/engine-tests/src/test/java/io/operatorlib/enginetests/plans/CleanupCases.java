@@ -117,6 +117,15 @@ interface CleanupCases {
         assertThat(shop().get(MAPS, "a-map").isEmpty()).isTrue();
     }
 
+    @Test
+    default void aJobWithAnotherInputForTheDeletionIsCleanup() {
+        deleteWith(
+                ControllerOptions.of(APP), seen -> nothing().apply(backup(seen).oncePer("" + seen.deleting())));
+
+        shop().awaitOutcome("False");
+        assertThat(shop().get(APPS, "a").toString()).contains(FINALIZER);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aLastBackupRunsWithItsChildrenBeforeTheResourceGoes(boolean inWhen) {

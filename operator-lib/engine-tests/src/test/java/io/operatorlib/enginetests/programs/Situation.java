@@ -61,11 +61,15 @@ final class Situation {
         return reordered ? List.of(1, 0) : List.of(0, 1);
     }
 
-    boolean named() { return program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1); }
+    boolean named() {
+        return program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
+    }
 
-boolean hasFaults() { return refusing || refusingMetadata || forbidding; }
+    boolean hasFaults() {
+        return refusing || refusingMetadata || forbidding;
+    }
 
-/** Tells whether a write or an action fails that has this text in its name. */
+    /** Tells whether a write or an action fails that has this text in its name. */
     boolean refuses(String text) {
         return refusing
                 && parts().entrySet().stream()

@@ -14,7 +14,7 @@ import java.util.Base64;
  *
  * @param version the only resource version to which it may be applied; empty for any
  */
-record DesiredObject(ObjectRef target, JsonObject json, String version) {
+public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     /**
      * Completes an object of a plan.
      *

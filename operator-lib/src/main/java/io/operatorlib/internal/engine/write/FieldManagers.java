@@ -127,20 +127,20 @@ public final class FieldManagers {
     }
 
     /** How a {@link ChildRecord} names the controller with this manager. */
-    String identity(String applier) {
+    public String identity(String applier) {
         return identities.get(current.indexOf(applier));
     }
 
-    boolean isIdentity(String controller) {
+    public boolean isIdentity(String controller) {
         return identities.contains(controller);
     }
 
-    Siblings siblings(KindRef kind) {
+    public Siblings siblings(KindRef kind) {
         return Objects.requireNonNull(siblings.get(kind), "the kind of a controller");
     }
 
     /** Tells whether a controller of this kind may have applied an object. */
-    boolean hasApplied(KindRef kind, JsonObject object) {
+    public boolean hasApplied(KindRef kind, JsonObject object) {
         return applied(object).stream()
                 .map(entry -> Json.text(entry, "manager"))
                 .anyMatch(manager -> current.contains(manager)
@@ -198,7 +198,7 @@ public final class FieldManagers {
     }
 
     /** Tells whether a manager belongs to this operator, now or formerly. */
-    boolean ours(String manager) {
+    public boolean ours(String manager) {
         return manager.equals(operator) || manager.startsWith(prefix);
     }
 

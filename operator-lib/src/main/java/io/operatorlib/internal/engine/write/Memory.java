@@ -31,7 +31,7 @@ import org.slf4j.Logger;
  * <p><b>Guarantees.</b> Each write names the version that it changes, so neither a replace nor another controller's value is
  * overwritten. A conflict is resolved here, because a new reconcile would repeat the action that the value records.
  */
-final class Memory {
+public final class Memory {
     /** After so many conflicts in a row the resource changes so often that a new observation is better. */
     private static final int ATTEMPTS = 6;
 
@@ -55,7 +55,7 @@ final class Memory {
     }
 
     /** Unlike the observation, these values reflect the earlier steps of the plan. */
-    RememberedValues read(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+    public RememberedValues read(ReconcileAttempt attempt, Snapshot<?, ?> from) {
         return RememberedValues.of(latest(attempt, from));
     }
 
@@ -64,7 +64,7 @@ final class Memory {
     }
 
     /** Stores a value, or removes it if it is null. Tells whether that changed something. */
-    boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<?, ?> from) {
+    public boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<?, ?> from) {
         BooleanSupplier stored = () -> read(attempt, from).get(key).equals(Optional.ofNullable(value));
         if (stored.getAsBoolean()) {
             return false;
@@ -81,7 +81,7 @@ final class Memory {
     }
 
     /** Brings back what a replace or a restore has removed, and tells whether something was missing. */
-    boolean repair(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+    public boolean repair(ReconcileAttempt attempt, Snapshot<?, ?> from) {
         JsonObject before = latest(attempt, from);
         if (from.meta().deleting()
                 || (RememberedValues.storedCopy(before).isEmpty()
@@ -99,7 +99,7 @@ final class Memory {
      * @param childrenRestored tells whether children have arrived with the resource
      * @throws StepRefusedException if nothing tells which of the two has happened
      */
-    void checkNamespace(Snapshot<?, ?> from, BooleanSupplier childrenRestored) {
+    public void checkNamespace(Snapshot<?, ?> from, BooleanSupplier childrenRestored) {
         RememberedValues known = RememberedValues.of(from.object());
         if (from.meta().deleting() || known.writtenFor().equals(from.key())) {
             return;

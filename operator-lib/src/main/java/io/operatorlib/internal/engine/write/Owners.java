@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * One that stays without an owner belongs to the resource that its {@link ChildRecord} names, for as long as that exists. Others
  * may share it if they want the same content.
  */
-final class Owners {
+public final class Owners {
     private final KindRef primary;
     private final FieldManagers managers;
     private final String applier;
@@ -40,12 +40,12 @@ final class Owners {
     }
 
     /** Tells whether an object has an owner reference to this UID. */
-    static boolean include(JsonObject object, String uid) {
+    public static boolean include(JsonObject object, String uid) {
         return references(object).stream()
                 .anyMatch(owner -> Json.text(owner, "uid").equals(uid));
     }
 
-    static List<JsonObject> references(JsonObject object) {
+    public static List<JsonObject> references(JsonObject object) {
         return Json.objects(object, "metadata", "ownerReferences");
     }
 

@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
  * Keeps applies, patches and pruning from destroying a generated value. A key is protected if the resource remembers it or the
  * Secret records it, so also after a release has dropped the {@code generate} step.
  */
-final class ProtectedKeys {
+public final class ProtectedKeys {
     /** Other names are left to the API server to refuse. */
     private static final Pattern NAME = Pattern.compile("[-.a-z0-9]+");
 
     private final StepRunner<?, ?> runner;
     private final Writer writer;
 
-    ProtectedKeys(StepRunner<?, ?> runner, Writer writer) {
+    public ProtectedKeys(StepRunner<?, ?> runner, Writer writer) {
         this.runner = runner;
         this.writer = writer;
     }
@@ -47,7 +47,7 @@ final class ProtectedKeys {
     }
 
     /** The protected keys that an object has. */
-    Set<String> of(ReconcileAttempt attempt, ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
+    public Set<String> of(ReconcileAttempt attempt, ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
         var keys = new TreeSet<String>();
         if (UnownedSecrets.isSecret(target.kind())) {
             keys.addAll(remembered(attempt, target, from));

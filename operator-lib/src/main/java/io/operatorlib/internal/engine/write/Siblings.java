@@ -20,12 +20,12 @@ import java.util.function.Predicate;
  *
  * <p><b>Limits.</b> One entry for each child of each resource, and none if the kind has one controller.
  */
-final class Siblings {
+public final class Siblings {
     private final Map<String, Controller<?, ?>> controllers = new LinkedHashMap<>();
     private final Map<ResourceKey, Map<String, View>> views = new HashMap<>();
 
     /** Whether a controller may prune a child. */
-    enum Verdict {
+    public enum Verdict {
         PRUNE,
         KEEP,
         /** Another controller has yet to say whether it wants the child. */
@@ -47,12 +47,12 @@ final class Siblings {
         controllers.put(applier, controller);
     }
 
-    boolean isAlone() {
+    public boolean isAlone() {
         return controllers.size() == 1;
     }
 
     /** Records the objects that a plan names. */
-    synchronized void planned(
+    public synchronized void planned(
             String applier, Meta resource, Set<ObjectRef> named, Set<KindRef> prunes, Predicate<ObjectRef> exists) {
         var all = views.computeIfAbsent(resource.key(), any -> new HashMap<>());
         var view = new View(version(resource), new HashSet<>(named), prunes, new HashSet<>());
@@ -67,7 +67,7 @@ final class Siblings {
      *
      * @param mayPrune false while its replacement may be unwritten: then no other controller may prune it either
      */
-    synchronized Verdict judge(String applier, Meta resource, ObjectRef child, boolean mayPrune) {
+    public synchronized Verdict judge(String applier, Meta resource, ObjectRef child, boolean mayPrune) {
         Map<String, View> all = views.getOrDefault(resource.key(), Map.of());
         View own = Objects.requireNonNull(all.get(applier), "the plan is recorded before its steps");
         if (mayPrune) {
@@ -105,7 +105,7 @@ final class Siblings {
                 .toList();
     }
 
-    synchronized void forget(String applier, ResourceKey resource) {
+    public synchronized void forget(String applier, ResourceKey resource) {
         Map<String, View> all = views.get(resource);
         if (all != null && all.remove(applier) != null && all.isEmpty()) {
             views.remove(resource);

@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.fields.NamedItems;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -74,15 +75,15 @@ public final class StepRunner<S, T> {
         this.workloads = new WorkloadApplier<>(this, writer, scheduler);
     }
 
-    Caches caches() {
+    public Caches caches() {
         return caches;
     }
 
-    Memory memory() {
+    public Memory memory() {
         return memory;
     }
 
-    StepTargets targets() {
+    public StepTargets targets() {
         return targets;
     }
 
@@ -92,7 +93,7 @@ public final class StepRunner<S, T> {
      * @throws StaleObservationException if the cluster has changed since the observation
      * @throws Exception if it failed
      */
-    boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
+    public boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
         secrets.checkVolumes(attempt, step, plan, from);
         if (step instanceof Step.Create create) {
             return create(attempt, create.object(), desired(create.object(), from), from);
@@ -131,7 +132,7 @@ public final class StepRunner<S, T> {
     }
 
     /** Tells whether a step would change nothing, as far as that is known without trying. */
-    boolean isNeedless(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
+    public boolean isNeedless(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
         if (step instanceof Step.Apply apply) {
             DesiredObject desired = desired(apply.object(), from);
             return live(attempt, desired.target())
@@ -145,7 +146,7 @@ public final class StepRunner<S, T> {
     }
 
     /** Tells whether a step applies or keeps an owned Job that has not succeeded. */
-    boolean hasUnfinishedJob(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
+    public boolean hasUnfinishedJob(ReconcileAttempt attempt, Step step, Snapshot<S, T> from) {
         if (step instanceof Step.Keep keep
                 && WorkloadApplier.isJob(keep.object())
                 && keep.object().getMetadata().getUid() == null) {
@@ -159,7 +160,7 @@ public final class StepRunner<S, T> {
                                 && WorkloadProgress.of("Job", job).state() != WorkloadProgress.State.COMPLETE);
     }
 
-    DesiredObject desired(KubernetesObject object, Snapshot<?, ?> from) {
+    public DesiredObject desired(KubernetesObject object, Snapshot<?, ?> from) {
         KindRef kind = targets.kind(object)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the kind of a " + object.getClass().getSimpleName()
@@ -280,7 +281,7 @@ public final class StepRunner<S, T> {
     }
 
     /** A value on the resource. Unlike the observation, it reflects the earlier steps of this plan. */
-    Optional<String> remembered(ReconcileAttempt attempt, String key, Snapshot<?, ?> from) {
+    public Optional<String> remembered(ReconcileAttempt attempt, String key, Snapshot<?, ?> from) {
         return memory.read(attempt, from).get(key);
     }
 
@@ -340,7 +341,8 @@ public final class StepRunner<S, T> {
     }
 
     /** Deletes an object in the version that was read. */
-    void deleteUnchanged(ReconcileAttempt attempt, ObjectRef target, JsonObject live, DeletionPropagation propagation) {
+    public void deleteUnchanged(
+            ReconcileAttempt attempt, ObjectRef target, JsonObject live, DeletionPropagation propagation) {
         String uid = Json.uid(live);
         var options = DeleteOptions.DEFAULT
                 .uid(uid)

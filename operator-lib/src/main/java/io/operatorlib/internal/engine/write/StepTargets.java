@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.write;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Controller;
 import io.operatorlib.Meta;
@@ -16,6 +17,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.pods.Revision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells which object a step concerns, and of which kind that is. */
-final class StepTargets {
+public final class StepTargets {
     private final Controller<?, ?> controller;
     private final Caches caches;
     private final Map<Class<?>, KindRef> declared = new HashMap<>();
@@ -45,7 +47,7 @@ final class StepTargets {
     }
 
     /** A short description of a step that is the same in each attempt, for log, status and metrics. */
-    String describe(Step step) {
+    public String describe(Step step) {
         if (step instanceof Step.Perform perform) {
             return FinalizerRelease.of(step)
                     .map(name -> "Release " + name)
@@ -67,7 +69,7 @@ final class StepTargets {
     }
 
     /** All objects that these steps name, whether they are carried out or wait. */
-    Stream<ObjectRef> namedBy(List<Step> steps, Meta resource) {
+    public Stream<ObjectRef> namedBy(List<Step> steps, Meta resource) {
         return flatten(steps)
                 .flatMap(step -> object(step)
                         .flatMap(object -> kind(object).map(kind -> new ObjectRef(kind, key(object, kind, resource))))
@@ -75,8 +77,18 @@ final class StepTargets {
                         .stream());
     }
 
-    /** For each step by its description, the number of waiting parts around it. */
-    Map<String, Integer> countWaits(List<Step> steps) {
+    /** The description of a step, and for a Job what it runs: the same name may serve for a last run. */
+    public String identify(Step step) {
+        return describe(step)
+                + object(step)
+                        .filter(V1Job.class::isInstance)
+                        .map(job -> job.getMetadata().getAnnotations())
+                        .map(annotations -> " " + annotations.get(Revision.ANNOTATION))
+                        .orElse("");
+    }
+
+    /** For each step by its {@linkplain #identify identity}, the number of waiting parts around it. */
+    public Map<String, Integer> countWaits(List<Step> steps) {
         var counts = new HashMap<String, Integer>();
         for (Step step : steps) {
             if (step instanceof Step.Independent part) {
@@ -84,14 +96,14 @@ final class StepTargets {
             } else if (step instanceof Step.Waiting part) {
                 countWaits(part.steps()).forEach((name, count) -> counts.merge(name, count + 1, Math::min));
             } else {
-                counts.put(describe(step), 0);
+                counts.put(identify(step), 0);
             }
         }
         return counts;
     }
 
     /** The single steps in order, whether they are carried out or wait. */
-    static Stream<Step> flatten(List<Step> steps) {
+    public static Stream<Step> flatten(List<Step> steps) {
         return steps.stream().flatMap(step -> {
             if (step instanceof Step.Independent part) {
                 return flatten(part.steps());
@@ -101,18 +113,18 @@ final class StepTargets {
     }
 
     /** The steps that can have an effect, in order. */
-    static Stream<Step> active(List<Step> steps) {
+    public static Stream<Step> active(List<Step> steps) {
         return steps.stream()
                 .filter(step -> !(step instanceof Step.Keep || step instanceof Step.Waiting))
                 .flatMap(step -> step instanceof Step.Independent part ? active(part.steps()) : Stream.of(step));
     }
 
     /** The object that a step applies. */
-    static Optional<KubernetesObject> applied(Step step) {
+    public static Optional<KubernetesObject> applied(Step step) {
         return step instanceof Step.Apply || step instanceof Step.ApplyWorkload ? object(step) : Optional.empty();
     }
 
-    static ResourceKey key(KubernetesObject object, KindRef kind, Meta resource) {
+    public static ResourceKey key(KubernetesObject object, KindRef kind, Meta resource) {
         V1ObjectMeta meta = object.getMetadata();
         String namespace = Objects.requireNonNullElse(meta.getNamespace(), "");
         String implied = namespace.isEmpty() ? resource.namespace() : namespace;
@@ -158,7 +170,7 @@ final class StepTargets {
                 + target.key().name();
     }
 
-    Optional<KindRef> kind(KubernetesObject object) {
+    public Optional<KindRef> kind(KubernetesObject object) {
         return Optional.ofNullable(declared.get(object.getClass())).or(() -> ObjectCodec.kindOf(object));
     }
 

@@ -65,7 +65,7 @@ public final class Writer {
     }
 
     /** The field manager under which the controller applies objects. */
-    String applier() {
+    public String applier() {
         return applier;
     }
 
@@ -74,7 +74,7 @@ public final class Writer {
         return managers.adoption(applier).managers();
     }
 
-    FieldManagers managers() {
+    public FieldManagers managers() {
         return managers;
     }
 
@@ -171,7 +171,7 @@ public final class Writer {
         }
     }
 
-    JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch) {
+    public JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch) {
         JsonObject result = send(attempt, target, () -> client.mergePatch(target.kind(), target.key(), patch, manager));
         noOpWrites.remember(target, NoOpWriteCache.Part.PATCHED, patch, result);
         return result;
@@ -225,7 +225,7 @@ public final class Writer {
     /**
      * Reads the object with this UID from the API server; empty if it does not exist, even if another one has its name.
      */
-    Optional<JsonObject> find(ObjectRef target, String uid) {
+    public Optional<JsonObject> find(ObjectRef target, String uid) {
         return client.find(target.kind(), target.key()).filter(live -> uid.equals(Json.uid(live)));
     }
 
@@ -235,7 +235,7 @@ public final class Writer {
     }
 
     /** Records that the state of an object is unknown and has to be read from the API server. */
-    void unknown(ReconcileAttempt attempt, ObjectRef target) {
+    public void unknown(ReconcileAttempt attempt, ObjectRef target) {
         pendingWrites.unknown(attempt.key(), target);
     }
 

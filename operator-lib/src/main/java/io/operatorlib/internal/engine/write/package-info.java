@@ -1,5 +1,5 @@
 /**
- * Carries out a plan: writes to the Kubernetes API, skips writes that would change nothing, and remembers each write
+ * Carries out a step: writes to the Kubernetes API, skips writes that would change nothing, and remembers each write
  * until the caches show it.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.plan;
 
 import com.google.common.base.Suppliers;
 import io.operatorlib.Controller;
@@ -16,7 +16,10 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.engine.write.StepLedger.State;
+import io.operatorlib.internal.engine.plan.StepLedger.State;
+import io.operatorlib.internal.engine.write.StepRunner;
+import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.leader.LeadershipLostException;
@@ -42,7 +45,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Guarantees.</b> What cannot be taken back passes the {@link StepLedger}. A finalizer is stored before the first effect that it
  * must undo, and is removed after the last one. Permission to write is checked before each step. Writes of an action have the same
- * guarantees: see {@link RunningAction}.
+ * guarantees: see {@code RunningAction}.
  */
 public final class PlanExecutor<S, T> {
     private static final String FINALIZERS = "Finalizers";
@@ -300,7 +303,7 @@ public final class PlanExecutor<S, T> {
                 ledger.addWaiting(
                         name,
                         step instanceof Step.Perform && !remembers,
-                        () -> from.meta().deleting() ? !isCleanup(name) : runner.isNeedless(attempt, step, from));
+                        () -> from.meta().deleting() ? !isCleanup(step) : runner.isNeedless(attempt, step, from));
             });
         }
 
@@ -312,9 +315,9 @@ public final class PlanExecutor<S, T> {
             return otherwise.keySet();
         }
 
-        private boolean isCleanup(String step) {
+        private boolean isCleanup(Step step) {
             return finalizers.held(from.meta()).findAny().isPresent()
-                    && !ordinary.get().contains(step);
+                    && !ordinary.get().contains(runner.targets().identify(step));
         }
 
         private void run(Step step, String name, StepLedger ledger, List<Step> values) throws Exception {
@@ -325,7 +328,7 @@ public final class PlanExecutor<S, T> {
                 attempt.begin(name);
                 attempt.checkMayWrite();
                 try {
-                    if (change(step, name, ledger, values)) {
+                    if (change(step, ledger, values)) {
                         effects.add(name);
                     }
                 } catch (StepRefusedException e) {
@@ -341,7 +344,7 @@ public final class PlanExecutor<S, T> {
             }
             if (step instanceof Step.Perform) {
                 ledger.addDoneAction(name);
-            } else if (from.meta().deleting() && runner.hasUnfinishedJob(attempt, step, from) && isCleanup(name)) {
+            } else if (from.meta().deleting() && runner.hasUnfinishedJob(attempt, step, from) && isCleanup(step)) {
                 ledger.add(name, State.RUNNING);
             } else {
                 ledger.add(name, State.DONE);
@@ -349,7 +352,7 @@ public final class PlanExecutor<S, T> {
         }
 
         /** Carries out a step, and tells whether it changed something. */
-        private boolean change(Step step, String name, StepLedger ledger, List<Step> values) throws Exception {
+        private boolean change(Step step, StepLedger ledger, List<Step> values) throws Exception {
             if (step instanceof Step.Perform action) {
                 return perform(action, values);
             }
@@ -364,7 +367,7 @@ public final class PlanExecutor<S, T> {
                     attempt,
                     step,
                     plan.steps(),
-                    from.meta().deleting() ? from.withCleanup(() -> isCleanup(name)) : from);
+                    from.meta().deleting() ? from.withCleanup(() -> isCleanup(step)) : from);
         }
 
         /**

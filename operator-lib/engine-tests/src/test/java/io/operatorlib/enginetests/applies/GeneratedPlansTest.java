@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.plans;
+package io.operatorlib.enginetests.applies;
 
 import org.junit.jupiter.api.Test;
 import testsupport.Sampled;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.plan;
 
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
@@ -9,6 +9,8 @@ import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;

@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.plans;
+package io.operatorlib.enginetests.applies;
 
 import java.util.ArrayList;
 import java.util.HashMap;

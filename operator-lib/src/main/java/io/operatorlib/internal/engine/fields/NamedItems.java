@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.fields;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -12,13 +12,13 @@ import java.util.Map;
  * Merges lists of items with names, such as the containers of a pod, by their names. A JSON merge patch can only replace a
  * whole list, so the other items are taken from the live object, whose version the patch then requires.
  */
-final class NamedItems {
+public final class NamedItems {
     private static final String NAME = "name";
 
     private NamedItems() {}
 
     /** A JSON merge patch with the same effect on this object as the patch by names. */
-    static JsonObject mergePatch(JsonObject live, JsonObject patch) {
+    public static JsonObject mergePatch(JsonObject live, JsonObject patch) {
         JsonObject merge = resolved(live, patch);
         JsonObject meta = Json.with(
                 Json.object(merge, "metadata"), "resourceVersion", new JsonPrimitive(Json.resourceVersion(live)));

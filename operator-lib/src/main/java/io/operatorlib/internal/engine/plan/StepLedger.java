@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.plan;
 
 import com.google.common.base.Suppliers;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;

@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.plans;
+package io.operatorlib.enginetests.applies;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;

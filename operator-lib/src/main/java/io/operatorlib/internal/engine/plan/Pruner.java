@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.write;
+package io.operatorlib.internal.engine.plan;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
@@ -17,7 +17,14 @@ import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.write.FieldManagers;
+import io.operatorlib.internal.engine.write.Owners;
+import io.operatorlib.internal.engine.write.ProtectedKeys;
+import io.operatorlib.internal.engine.write.Siblings;
 import io.operatorlib.internal.engine.write.Siblings.Verdict;
+import io.operatorlib.internal.engine.write.StepRunner;
+import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ChildRecord;

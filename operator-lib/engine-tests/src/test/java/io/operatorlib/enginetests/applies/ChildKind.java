@@ -1,6 +1,6 @@
-package io.operatorlib.enginetests.plans;
+package io.operatorlib.enginetests.applies;
 
-import static io.operatorlib.enginetests.plans.Choices.object;
+import static io.operatorlib.enginetests.applies.Choices.object;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1CronJob;

@@ -64,7 +64,10 @@ final class WikiOperator {
         var migrate = nothing.apply(migration).condition(migration.readyCondition());
         return Plan.of(new WikiStatus(migration.complete()))
                 .independently(seen.spec().metrics() ? nothing.apply(metrics(seen)) : nothing)
-                .generate(GeneratedSecret.of(login).password("password").retained())
+                .generate(GeneratedSecret.of(login)
+                        .password("password")
+                        .retained()
+                        .synced())
                 .apply(database)
                 .condition(database.readyCondition())
                 .when(database.complete(), migrate.when(migration.complete(), serve))

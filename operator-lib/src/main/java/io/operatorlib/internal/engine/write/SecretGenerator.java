@@ -34,7 +34,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -128,21 +127,12 @@ final class SecretGenerator<S, T> {
 
     /** What a plan generates under one name, now or when it has finished waiting. */
     static List<GeneratedSecret> plannedFor(ResourceKey key, List<Step> plan, Meta resource) {
-        return flatten(plan)
+        return StepTargets.flatten(plan)
                 .filter(Step.Generate.class::isInstance)
                 .map(step -> ((Step.Generate) step).secret())
                 .filter(secret ->
                         StepTargets.key(secret.template(), SECRETS, resource).equals(key))
                 .toList();
-    }
-
-    private static Stream<Step> flatten(List<Step> steps) {
-        return steps.stream().flatMap(step -> {
-            if (step instanceof Step.Independent group) {
-                return flatten(group.steps());
-            }
-            return step instanceof Step.Waiting group ? flatten(group.steps()) : Stream.of(step);
-        });
     }
 
     /** One run of a step. */
@@ -351,7 +341,7 @@ final class SecretGenerator<S, T> {
 
         /** The workloads of the plan whose data may depend on the values. */
         private List<EarlierVolumes.Workload> users() {
-            return flatten(plan)
+            return StepTargets.flatten(plan)
                     .flatMap(step -> EarlierVolumes.Workload.of(step, from.meta()).stream())
                     .filter(workload ->
                             !secret.isRenewable() && workload.secrets().contains(target.key()))

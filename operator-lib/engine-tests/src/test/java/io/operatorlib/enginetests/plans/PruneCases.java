@@ -207,4 +207,29 @@ interface PruneCases {
         shop().declare("a", "named");
         assertThat(shop().get(APPS, "a-data").isEmpty()).isTrue();
     }
+
+    @Test
+    default void aChildThatAReleaseMovesToAnotherControllerStays() {
+        shop().start(owner().reconcile("web", seen -> map(seen, "db").prune()));
+        shop().declare("a", "db");
+        String database = Json.uid(shop().get(MAPS, "a-db"));
+        shop().stop();
+
+        shop().start(
+                        part("web", true),
+                        owner().reconcile(
+                                        "db",
+                                        seen -> text(seen).contains("db")
+                                                ? Plan.of(Status.of(""))
+                                                        .when(text(seen).contains("ready"), map(seen, "db"))
+                                                : Plan.of(Status.of("")).prune()));
+        shop().declare("a", "web db");
+        shop().await("the map", () -> hasMap("a-web"));
+        shop().declare("a", "web db ready");
+        shop().await("the move", () -> shop().get(MAPS, "a-db").toString().contains("example.com_db"));
+        assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
+
+        shop().declare("a", "web");
+        shop().await("it is pruned", () -> !hasMap("a-db"));
+    }
 }

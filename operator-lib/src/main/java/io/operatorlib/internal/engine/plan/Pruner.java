@@ -98,6 +98,7 @@ final class Pruner {
                     writer.applier(),
                     resource,
                     runner.targets().namedBy(plan, resource).collect(Collectors.toSet()),
+                    runner.targets().wantedBy(plan, resource).collect(Collectors.toSet()),
                     prunedBy(StepTargets.active(plan)),
                     child -> caches.holding(child.kind()).stream()
                             .anyMatch(cache -> cache.get(child.key()).isPresent()));
@@ -307,7 +308,7 @@ final class Pruner {
                 return Verdict.IN_DOUBT; // its controller was renamed or removed
             }
             if (!anonymous && authors.size() == 1) {
-                return authors.contains(own) ? Verdict.PRUNE : Verdict.KEEP;
+                return authors.contains(own) ? siblings.judgeOwn(writer.applier(), from.meta(), target) : Verdict.KEEP;
             }
             return siblings.isAlone()
                     ? Verdict.PRUNE

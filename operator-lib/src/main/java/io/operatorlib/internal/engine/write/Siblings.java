@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * What the controllers of one kind have planned for each resource since the process started. That decides whose a child is where its
- * {@link ChildRecord} does not, because the controllers had no names when it was written.
+ * {@link ChildRecord} does not, because the controllers had no names when it was written, or a release has moved the child.
  *
  * <p><b>Limits.</b> One entry for each child of each resource, and none if the kind has one controller.
  */
@@ -37,10 +37,16 @@ public final class Siblings {
      * One controller's view of a resource.
      *
      * @param named the existing objects that any of its plans has named
+     * @param wanted the objects that its last plan builds or keeps
      * @param prunes the kinds that its last plan prunes
      * @param unwanted the children that its last plan would have pruned
      */
-    private record View(String version, Set<ObjectRef> named, Set<KindRef> prunes, Set<ObjectRef> unwanted) {}
+    private record View(
+            String version,
+            Set<ObjectRef> named,
+            Set<ObjectRef> wanted,
+            Set<KindRef> prunes,
+            Set<ObjectRef> unwanted) {}
 
     /** Adds a controller by its field manager, before any of them starts. */
     void add(String applier, Controller<?, ?> controller) {
@@ -53,9 +59,14 @@ public final class Siblings {
 
     /** Records the objects that a plan names. */
     public synchronized void planned(
-            String applier, Meta resource, Set<ObjectRef> named, Set<KindRef> prunes, Predicate<ObjectRef> exists) {
+            String applier,
+            Meta resource,
+            Set<ObjectRef> named,
+            Set<ObjectRef> wanted,
+            Set<KindRef> prunes,
+            Predicate<ObjectRef> exists) {
         var all = views.computeIfAbsent(resource.key(), any -> new HashMap<>());
-        var view = new View(version(resource), new HashSet<>(named), prunes, new HashSet<>());
+        var view = new View(version(resource), new HashSet<>(named), wanted, prunes, new HashSet<>());
         View before = all.put(applier, view);
         if (before != null) {
             before.named().stream().filter(exists).forEach(view.named()::add);
@@ -94,6 +105,26 @@ public final class Siblings {
             }
         }
         return verdict;
+    }
+
+    /** Decides on a child whose record names only this controller. A release may have moved it to one that has yet to apply it. */
+    public synchronized Verdict judgeOwn(String applier, Meta resource, ObjectRef child) {
+        Map<String, View> all = views.getOrDefault(resource.key(), Map.of());
+        View own = all.get(applier);
+        boolean mayHaveMoved = own == null || !own.named().contains(child);
+        for (var sibling : controllers.entrySet()) {
+            View view = all.get(sibling.getKey());
+            if (view != null && view.wanted().contains(child)) {
+                return view.version().equals(version(resource)) ? Verdict.KEEP : Verdict.LATER;
+            }
+            if (view == null
+                    && mayHaveMoved
+                    && !sibling.getKey().equals(applier)
+                    && owns(sibling.getValue(), child.kind())) {
+                return Verdict.LATER;
+            }
+        }
+        return Verdict.PRUNE;
     }
 
     /** The field managers of the controllers that have planned for a resource, and have never named this object. */

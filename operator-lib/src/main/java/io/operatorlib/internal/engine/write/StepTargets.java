@@ -77,6 +77,11 @@ public final class StepTargets {
                         .stream());
     }
 
+    /** The objects that these steps build or keep, whether they are carried out or wait. */
+    public Stream<ObjectRef> wantedBy(List<Step> steps, Meta resource) {
+        return namedBy(flatten(steps).filter(step -> object(step).isPresent()).toList(), resource);
+    }
+
     /** The description of a step, and for a Job what it runs: the same name may serve for a last run. */
     public String identify(Step step) {
         return describe(step)

@@ -12,9 +12,11 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -46,6 +48,7 @@ interface CleanupCases {
                 .options(options)
                 .controller(Controller.of(APP)
                         .owns(V1Job.class)
+                        .owns(V1Secret.class)
                         .owns(V1ConfigMap.class)
                         .finalizer(FINALIZER)
                         .handles(DropUser.class, (action, seen, context) -> dropped.incrementAndGet())
@@ -162,5 +165,23 @@ interface CleanupCases {
 
         awaitDeletion();
         assertThat(dropped).hasPositiveValue();
+    }
+
+    @Test
+    default void aRetainedSecretThatTheCleanupDeletesIsNotGeneratedAgain() {
+        deleteWith(ControllerOptions.of(APP).explicitRemoval(), seen -> {
+            var login = new V1Secret().metadata(seen.childMeta("login"));
+            var plan = nothing()
+                    .generate(GeneratedSecret.of(login).password("password").retained());
+            return seen.deleting()
+                    ? seen.owned(V1Secret.class, "a-login")
+                            .map(plan::delete)
+                            .orElse(plan)
+                            .release(FINALIZER)
+                    : plan;
+        });
+
+        awaitDeletion();
+        assertThat(shop().get(ChildCases.SECRETS, "a-login").keySet()).isEmpty();
     }
 }

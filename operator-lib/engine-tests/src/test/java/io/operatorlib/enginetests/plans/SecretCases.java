@@ -55,6 +55,7 @@ interface SecretCases {
         shop().start(Controller.of(APP)
                 .owns(V1Secret.class)
                 .owns(V1StatefulSet.class)
+                .finalizer(CleanupCases.FINALIZER)
                 .reconcile(reconciler));
     }
 
@@ -286,6 +287,17 @@ interface SecretCases {
                         "{'metadata':{'annotations':{'operatorlib.io/accept-volumes':'"
                                 + Json.uid(shop().get(APPS, "a")) + "'}}}");
         awaitOutcome("True");
+    }
+
+    @Test
+    default void secretThatAnEarlierVolumeHoldsBackDoesNotBlockTheDeletion() {
+        operateBesideAnEarlierClaim();
+        shop().declare("a", "before");
+        shop().patch(APPS, "a", "{'metadata':{'finalizers':['" + CleanupCases.FINALIZER + "']}}");
+        shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
+        shop().await("the deletion", () -> shop().get(APPS, "a").isEmpty());
+        assertThat(storedPassword()).isEmpty();
+        assertThat(shop().writes("/a-db")).isZero();
     }
 
     @Test

@@ -99,6 +99,12 @@ final class SecretGenerator<S, T> {
         if (workload == null || !volumes.mayBeNew(workload, from.meta())) {
             return;
         }
+        if (lapses(from)
+                && Owners.include(
+                        runner.desired(workload.object(), from).json(),
+                        from.meta().uid())) {
+            return; // it is neither created nor adopted any more
+        }
         for (ResourceKey key : workload.secrets()) {
             var target = new ObjectRef(SECRETS, key);
             boolean known = !keys.remembered(attempt, target, from).isEmpty();
@@ -111,6 +117,11 @@ final class SecretGenerator<S, T> {
                 volumes.check(attempt, target, workload, from);
             }
         }
+    }
+
+    /** Tells whether the present step belongs to a deleted resource, and is no part of its cleanup. */
+    private static boolean lapses(Snapshot<?, ?> from) {
+        return from.meta().deleting() && !from.cleanup().getAsBoolean();
     }
 
     /** The Secret as this plan has left it, or from any cache of whole Secrets; empty if the API server has to be asked. */
@@ -171,6 +182,11 @@ final class SecretGenerator<S, T> {
                             settled && missing(cached).isEmpty() && goal(cached).equals(cached))
                     .or(() -> writer.client().find(target.kind(), target.key()))
                     .orElseGet(JsonObject::new);
+            if (live.isEmpty() && lapses(from)) {
+                throw new StepRefusedException(
+                        StepRefusedException.DELETING,
+                        "the resource is being deleted, so only its cleanup can generate a Secret");
+            }
             check(live, known);
             boolean changed = live.isEmpty() ? create() : update(live);
             if (Owners.include(template, uid) && users().stream().anyMatch(EarlierVolumes.Workload::leavesClaims)) {

@@ -184,4 +184,16 @@ interface CleanupCases {
         awaitDeletion();
         assertThat(shop().get(ChildCases.SECRETS, "a-login").keySet()).isEmpty();
     }
+
+    @Test
+    default void aCleanupThatForgetsAValueEnds() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> nothing()
+                        .remember("user", "a")
+                        .when(seen.deleting(), nothing().run(new DropUser()).forget("user")));
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
 }

@@ -111,12 +111,18 @@ final class Finalizers {
     }
 
     private void write(ReconcileAttempt attempt, Meta resource, Set<String> finalizers) {
+        var target = new ObjectRef(KindRef.of(controller.kind()), resource.key());
+        // the plan's own writes, such as a remembered value, are no reason to repeat its cleanup
+        String version = attempt.result(target)
+                .filter(written -> Json.number(0, written, "metadata", "generation") == resource.generation()
+                        && Json.array(resource.finalizers()).equals(Json.at(written, "metadata", "finalizers")))
+                .map(Json::resourceVersion)
+                .orElse(resource.resourceVersion());
         // a merge patch replaces the whole list, so it must be the list that was read
         var meta = new JsonObject();
         meta.addProperty("uid", resource.uid());
-        meta.addProperty("resourceVersion", resource.resourceVersion());
+        meta.addProperty("resourceVersion", version);
         meta.add("finalizers", Json.array(finalizers));
-        var target = new ObjectRef(KindRef.of(controller.kind()), resource.key());
         try {
             writer.mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
         } catch (ApiException e) {

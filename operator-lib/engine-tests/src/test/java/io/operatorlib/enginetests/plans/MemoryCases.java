@@ -150,4 +150,24 @@ interface MemoryCases {
         }
         shop().await("the Secret is missed", () -> reason.get().equals("SecretLost"));
     }
+
+    @Test
+    default void anActionThatItsPartHasRememberedHoldsNothingBack() {
+        var runs = new AtomicInteger();
+        var once = Plan.of(Status.of("")).run(new Backup()).remember("done", "yes");
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .handles(Backup.class, (action, seen, context) -> runs.incrementAndGet())
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .apply(new V1ConfigMap().metadata(seen.childMeta(text(seen))))
+                        .when(seen.remembered("done").isEmpty(), once)
+                        .prune()));
+        shop().declare("a", "old");
+
+        shop().declare("a", "new");
+
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+        assertThat(shop().get(Workshop.MAPS, "a-old").keySet()).isEmpty();
+        assertThat(runs).hasValue(1);
+    }
 }

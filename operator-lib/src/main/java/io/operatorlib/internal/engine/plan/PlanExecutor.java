@@ -297,14 +297,30 @@ public final class PlanExecutor<S, T> {
         }
 
         private void addWaiting(Step.Waiting part, StepLedger ledger) {
-            boolean remembers = StepTargets.flatten(part.steps()).anyMatch(Step.Remember.class::isInstance);
-            StepTargets.flatten(part.steps()).forEach(step -> {
+            List<Step> steps = StepTargets.flatten(part.steps()).toList();
+            boolean remembers = steps.stream().anyMatch(Step.Remember.class::isInstance);
+            for (int i = 0; i < steps.size(); i++) {
+                Step step = steps.get(i);
+                // an action is done if the value that records it is stored
+                Step evidence = step instanceof Step.Perform
+                        ? findRecord(steps.subList(i, steps.size())).orElse(step)
+                        : step;
                 String name = runner.targets().describe(step);
                 ledger.addWaiting(
                         name,
                         step instanceof Step.Perform && !remembers,
-                        () -> from.meta().deleting() ? !isCleanup(step) : runner.isNeedless(attempt, step, from));
-            });
+                        () -> from.meta().deleting() ? !isCleanup(step) : runner.isNeedless(attempt, evidence, from));
+            }
+        }
+
+        /** The value that directly follows the actions with which these steps begin. */
+        private static Optional<Step> findRecord(List<Step> steps) {
+            return steps.stream()
+                    .dropWhile(Step.Perform.class::isInstance)
+                    .findFirst()
+                    .filter(next -> next instanceof Step.Remember remember
+                            && remember.value() != null
+                            && !Remembered.isAboutChild(remember.key()));
         }
 
         /** A step that waits for the deletion itself is cleanup: without it, it would be in one more waiting part. */

@@ -308,4 +308,26 @@ interface SecretCases {
         awaitOutcome("True");
         shop().await("the warning", () -> shop().warnings().toString().contains("VolumesNotChecked"));
     }
+
+    @Test
+    default void secretIsRotatedOnceBesideAnUnrelatedFailure() {
+        operate(seen -> {
+            String round = text(seen).substring(0, 1);
+            var other = new V1Secret().metadata(seen.childMeta(text(seen)));
+            var plan = report(seen).independently(report(seen).apply(other));
+            return seen.owned(V1Secret.class, "a-login")
+                    .filter(any -> !seen.remembered("round").orElse(round).equals(round))
+                    .map(plan::delete)
+                    .orElse(plan)
+                    .generate(password(seen))
+                    .remember("round", round);
+        });
+        shop().declare("a", "1");
+        String first = storedPassword();
+        shop().declare("a", "2-TYPO");
+        shop().declare("a", "2");
+        awaitOutcome("True");
+        assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first);
+        assertThat(shop().writes("/a-login")).as("deletions").isEqualTo(1);
+    }
 }

@@ -266,7 +266,7 @@ public final class PlanExecutor<S, T> {
                     break;
                 }
                 try {
-                    if (step instanceof Step.Perform && ownValues.stream().anyMatch(this::isNewValue)) {
+                    if (isAction(step) && ownValues.stream().anyMatch(this::isNewValue)) {
                         ledger.checkRememberedAction();
                     }
                     run(step, name, ledger, values);
@@ -287,6 +287,18 @@ public final class PlanExecutor<S, T> {
                 }
             }
             skipped.ifPresent(first -> failed(first.step(), first.why()));
+        }
+
+        /** The rotation of a generated Secret counts as an action, because each repetition would change the values again. */
+        private boolean isAction(Step step) {
+            if (!(step instanceof Step.Delete || step instanceof Step.DeleteWithPropagation)) {
+                return step instanceof Step.Perform;
+            }
+            List<Step> generating = StepTargets.active(plan.steps())
+                    .filter(Step.Generate.class::isInstance)
+                    .toList();
+            var secrets = runner.targets().namedBy(generating, from.meta()).toList();
+            return runner.targets().namedBy(List.of(step), from.meta()).anyMatch(secrets::contains);
         }
 
         /** The library's own values state what it has observed of a child, so they depend on no step. */
@@ -358,7 +370,7 @@ public final class PlanExecutor<S, T> {
                     return;
                 }
             }
-            if (step instanceof Step.Perform) {
+            if (isAction(step)) {
                 ledger.addDoneAction(name);
             } else if (from.meta().deleting() && runner.hasUnfinishedJob(attempt, step, from) && isCleanup(step)) {
                 ledger.add(name, State.RUNNING);

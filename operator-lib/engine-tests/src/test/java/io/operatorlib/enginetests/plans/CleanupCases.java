@@ -129,6 +129,37 @@ interface CleanupCases {
         assertThat(shop().get(APPS, "a").toString()).contains(FINALIZER);
     }
 
+    @Test
+    default void aCleanupThatWaitsForTheDeletionAndMoreKeepsTheFinalizer() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> nothing()
+                        .when(
+                                seen.deleting() && text(seen).equals("go"),
+                                nothing().run(new DropUser())));
+        shop().awaitOutcome("False Waiting");
+
+        shop().submit("a", "go");
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
+
+    @Test
+    default void aCleanupThatWaitsForTheDeletionDoesNotStopPruning() {
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .finalizer(FINALIZER)
+                .reconcile(seen -> nothing()
+                        .apply(new V1ConfigMap().metadata(seen.childMeta(text(seen))))
+                        .when(seen.deleting(), nothing().run(new DropUser()).release(FINALIZER))
+                        .prune()));
+        shop().declare("a", "old");
+        shop().declare("a", "new");
+
+        assertThat(shop().get(MAPS, "a-old").isEmpty()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aLastBackupRunsWithItsChildrenBeforeTheResourceGoes(boolean inWhen) {

@@ -168,4 +168,18 @@ interface JobCases {
         shop().declare("a", "once one A");
         assertThat(shop().said("a", "WorkloadsUpToDate")).contains("Job a", "Delete it");
     }
+
+    @Test
+    default void aJobIsNotRememberedWhileTheFormerOneHasItsName() {
+        shop().start(Controller.of(APP)
+                .owns(V1Job.class)
+                .reconcile(seen -> seen.remembered("started").orElse("").equals(text(seen))
+                        ? Plan.withoutStatus()
+                        : planJob(seen).remember("started", text(seen))));
+        shop().declare("a", "once one");
+        shop().declare("a", "once two");
+        collectJob();
+        awaitJob();
+        shop().await("the value", () -> shop().said("a", "Remembered").contains("once two"));
+    }
 }

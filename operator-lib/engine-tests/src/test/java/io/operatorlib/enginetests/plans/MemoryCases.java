@@ -7,18 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -79,6 +85,37 @@ interface MemoryCases {
 
         assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting");
         assertThat(shop().get(APPS, "a").toString()).doesNotContain("remembered.operatorlib.io");
+    }
+
+    record Unhandled() implements ExternalAction {}
+
+    @Test
+    default void anActionThatFailsIndependentlyIsNotRemembered() {
+        var failing = Plan.of(Status.of("")).run(new Unhandled());
+        shop().start(backups(
+                new AtomicInteger(),
+                plan -> Plan.of(Status.of("")).independently(failing).and(plan)));
+        shop().declare("a", "1");
+
+        assertThat(shop().get(APPS, "a").toString()).doesNotContain("remembered.operatorlib.io");
+    }
+
+    @Test
+    default void aValueThatWaitsDoesNotStopAReplaceableWorkload() {
+        shop().start(Controller.of(APP).owns(V1StatefulSet.class).reconcile(seen -> {
+            var pods = Workshop.deployment(seen, new V1Container().image("db"))
+                    .getSpec()
+                    .getTemplate();
+            var database = Rollout.of(seen, Resources.statefulSet(seen.ownedMeta("db"), Map.of("app", "a"), 1, pods));
+            return Plan.of(Status.of(""))
+                    .when(false, Plan.of(Status.of("")).run(new Backup()))
+                    .remember("k", "v")
+                    .apply(database.replaceable());
+        }));
+        shop().declare("a", "");
+
+        assertThat(shop().get(KindRef.assumed("apps/v1", "StatefulSet"), "db").isEmpty())
+                .isFalse();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.plan;
 
 import com.google.common.base.Suppliers;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
@@ -177,6 +178,9 @@ public final class PlanExecutor<S, T> {
         private final List<String> effects = new ArrayList<>();
         private final List<Failure> failures = new ArrayList<>();
 
+        /** Whether an object is missing that the successor of a replaced workload may need. */
+        private boolean objectHeldBack;
+
         Execution(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Supplier<List<Step>> ordinary) {
             this.attempt = attempt;
             this.from = from;
@@ -253,7 +257,11 @@ public final class PlanExecutor<S, T> {
             for (Step step : steps) {
                 boolean onlyAdding = afterSkipped || skipped.isPresent();
                 if (step instanceof Step.Independent part) {
+                    int before = failures.size();
                     runInOrder(part.steps(), ledger.beginPart(), values, onlyAdding);
+                    if (failures.size() > before && hasUnrecordedAction(part.steps())) {
+                        ledger.addFailedAction(failures.get(before).step());
+                    }
                     continue;
                 }
                 if (step instanceof Step.Waiting part) {
@@ -261,7 +269,10 @@ public final class PlanExecutor<S, T> {
                     continue;
                 }
                 String name = runner.targets().describe(step);
-                if (onlyAdding && !adds(step) && !(step instanceof Step.Keep)) {
+                if (onlyAdding
+                        && !adds(step)
+                        && !(step instanceof Step.Keep)
+                        && !(step instanceof Step.ApplyWorkload && !objectHeldBack)) {
                     ledger.add(name, State.SKIPPED);
                     break;
                 }
@@ -282,6 +293,7 @@ public final class PlanExecutor<S, T> {
                     if (step instanceof Step.Prune) {
                         failed(name, e); // a child that stays for now keeps no later step from running
                     } else {
+                        objectHeldBack |= !(step instanceof Step.Remember || step instanceof Step.Perform);
                         skipped = Optional.of(Skipped.and(skipped, name, e));
                     }
                 }
@@ -310,7 +322,11 @@ public final class PlanExecutor<S, T> {
 
         private void addWaiting(Step.Waiting part, StepLedger ledger) {
             List<Step> steps = StepTargets.flatten(part.steps()).toList();
-            boolean remembers = steps.stream().anyMatch(Step.Remember.class::isInstance);
+            if (!from.meta().deleting()
+                    && steps.stream().anyMatch(step -> FinalizerRelease.of(step).isPresent())) {
+                return; // a cleanup, on which nothing depends before the deletion
+            }
+            boolean unrecordedAction = hasUnrecordedAction(steps);
             for (int i = 0; i < steps.size(); i++) {
                 Step step = steps.get(i);
                 // an action is done if the value that records it is stored
@@ -320,9 +336,14 @@ public final class PlanExecutor<S, T> {
                 String name = runner.targets().describe(step);
                 ledger.addWaiting(
                         name,
-                        step instanceof Step.Perform && !remembers,
+                        step instanceof Step.Perform && unrecordedAction,
                         () -> from.meta().deleting() ? !isCleanup(step) : runner.isNeedless(attempt, evidence, from));
             }
+        }
+
+        private static boolean hasUnrecordedAction(List<Step> part) {
+            return StepTargets.flatten(part).anyMatch(Step.Perform.class::isInstance)
+                    && StepTargets.flatten(part).noneMatch(Step.Remember.class::isInstance);
         }
 
         /** The value that directly follows the actions with which these steps begin. */
@@ -340,6 +361,17 @@ public final class PlanExecutor<S, T> {
             Map<String, Integer> now = runner.targets().countWaits(plan.steps());
             Map<String, Integer> otherwise = runner.targets().countWaits(withoutDeletion);
             otherwise.entrySet().removeIf(step -> step.getValue() > now.getOrDefault(step.getKey(), 0));
+            if (actions.stream().allMatch(each -> each.action() instanceof FinalizerRelease)) {
+                // with no other action in sight, one that waits in both plans may wait for the deletion and more
+                List<Step> steps = StepTargets.flatten(plan.steps()).toList();
+                for (int i = 0; i < steps.size(); i++) {
+                    if (steps.get(i) instanceof Step.Perform
+                            && findRecord(steps.subList(i, steps.size())).isEmpty()) {
+                        String action = runner.targets().identify(steps.get(i));
+                        otherwise.remove(action, now.get(action));
+                    }
+                }
+            }
             return otherwise.keySet();
         }
 
@@ -374,6 +406,10 @@ public final class PlanExecutor<S, T> {
                 ledger.addDoneAction(name);
             } else if (from.meta().deleting() && runner.hasUnfinishedJob(attempt, step, from) && isCleanup(step)) {
                 ledger.add(name, State.RUNNING);
+            } else if (!from.meta().deleting()
+                    && step instanceof Step.DeleteWithPropagation delete
+                    && delete.target().type().equals(V1Job.class)) {
+                ledger.add(name, State.WAITING); // a rollout creates its Job only when the former one is gone
             } else {
                 ledger.add(name, State.DONE);
             }

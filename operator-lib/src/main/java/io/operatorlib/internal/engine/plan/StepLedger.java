@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * what it depends on is done.
  *
  * <p>Pruning and the release of a finalizer depend on all earlier steps. A remembered value depends on the earlier steps of its own
- * sequence. If it follows an action, it records that action, and only a waiting action before that one still counts: otherwise an
+ * sequence. If it follows an action, it records that action, and only an unfinished action before that one still counts: otherwise an
  * unrelated failure would repeat the action for as long as it lasts.
  */
 final class StepLedger {
@@ -40,7 +40,7 @@ final class StepLedger {
         }
     }
 
-    private record Entry(String step, Supplier<State> state, boolean waitingAction) {}
+    private record Entry(String step, Supplier<State> state, boolean openAction) {}
 
     StepLedger(Gaps gaps) {
         this(gaps, new ArrayList<>());
@@ -60,6 +60,11 @@ final class StepLedger {
 
     void add(String step, State state) {
         entries.add(new Entry(step, () -> state, false));
+    }
+
+    /** Adds the failure of an independent part with an action that the part does not remember itself. */
+    void addFailedAction(String step) {
+        entries.add(new Entry(step, () -> State.FAILED, true));
     }
 
     void addDoneAction(String step) {
@@ -95,16 +100,16 @@ final class StepLedger {
         check(
                 "the value is not stored",
                 gaps.namespaces(),
-                Stream.concat(waitingActions(), entries.stream().skip(lastAction)));
+                Stream.concat(openActions(), entries.stream().skip(lastAction)));
     }
 
     /** An action that could not be remembered afterwards would run again with each retry. */
     void checkRememberedAction() {
-        check("the action does not run", gaps.namespaces(), waitingActions());
+        check("the action does not run", gaps.namespaces(), openActions());
     }
 
-    private Stream<Entry> waitingActions() {
-        return entries.stream().skip(first).filter(Entry::waitingAction);
+    private Stream<Entry> openActions() {
+        return entries.stream().skip(first).filter(Entry::openAction);
     }
 
     /** @throws StepRefusedException if the step has to wait */

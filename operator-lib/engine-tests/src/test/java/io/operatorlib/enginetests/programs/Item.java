@@ -33,7 +33,7 @@ record Item(String plural, String collection, JsonObject json) {
 
     /** The namespace in which its resource has its children. */
     String site() {
-        return at("metadata.labels.site");
+        return at(is("pods") ? "metadata.namespace" : "metadata.labels.site");
     }
 
     String part() {

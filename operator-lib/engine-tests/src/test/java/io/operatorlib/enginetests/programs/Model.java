@@ -281,6 +281,12 @@ final class Model {
                 && authors.stream().anyMatch(number -> !waiting(number).isEmpty())) {
             return true; // what waits may be its replacement
         }
+        if (part.feature() == Feature.BACKUP
+                && !wanted(part)
+                && runs(name, part) > 0
+                && !waiting(part.controller()).isEmpty()) {
+            return true; // what waits may need the value that is to be forgotten
+        }
         return wanted(part)
                 && switch (part.feature()) {
                     case DATABASE -> lacksPassword(name);

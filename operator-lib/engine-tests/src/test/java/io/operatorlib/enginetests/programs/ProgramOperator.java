@@ -290,7 +290,9 @@ final class ProgramOperator {
         }
 
         private V1Job job(String image) {
-            return new V1Job().metadata(meta()).spec(new V1JobSpec().template(pods(image, "Never")));
+            var pods = pods(image, "Never");
+            pods.getMetadata().getLabels().remove("site"); // or another namespace would change the input
+            return new V1Job().metadata(meta()).spec(new V1JobSpec().template(pods));
         }
 
         private V1StatefulSet database() {

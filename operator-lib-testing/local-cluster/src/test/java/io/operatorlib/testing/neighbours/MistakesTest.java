@@ -17,7 +17,9 @@ import io.operatorlib.testing.chaos.Neighbour;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,14 +76,8 @@ class MistakesTest {
                                 Apps.scenario(
                                         "shares a ConfigMap",
                                         ports -> Apps.controller()
-                                                .reconcile(seen -> Apps.reported(seen)
-                                                        .apply(new V1ConfigMap()
-                                                                .metadata(new V1ObjectMeta().name("current"))
-                                                                .putDataItem(
-                                                                        "app",
-                                                                        seen.meta()
-                                                                                .name()))
-                                                        .requeueAfter(Duration.ofMinutes(1))))),
+                                                .referencesLocal(V1ConfigMap.class, app -> Set.of("current"))
+                                                .reconcile(MistakesTest::takesTheSharedMap))),
                         Arguments.of(
                                 Neighbour.GARBAGE_COLLECTOR,
                                 "the deletion of [apps.zoo.operatorlib.io default/web] ends",
@@ -134,6 +130,24 @@ class MistakesTest {
         return done
                 ? Apps.reported(seen)
                 : Apps.reported(seen).finalizer(FINALIZER).requeueAfter(Duration.ofMinutes(1));
+    }
+
+    /** An apply alone would be refused while the map is another app's. */
+    private static Plan<Apps.Status> takesTheSharedMap(Observed<Apps.Spec, Apps.Status> seen) {
+        var data = Map.of("app", seen.meta().name());
+        var plan = Apps.reported(seen).requeueAfter(Duration.ofMinutes(1));
+        return seen.watched(V1ConfigMap.class).stream()
+                .filter(map -> !data.equals(map.getData()))
+                .filter(map -> map.getMetadata()
+                        .getCreationTimestamp()
+                        .toInstant()
+                        .isBefore(seen.now().minusSeconds(30)))
+                .findFirst()
+                .map(plan::delete)
+                .orElse(plan)
+                .apply(new V1ConfigMap()
+                        .metadata(new V1ObjectMeta().name("current"))
+                        .data(data));
     }
 
     @ParameterizedTest

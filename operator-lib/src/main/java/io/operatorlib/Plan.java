@@ -261,7 +261,8 @@ public record Plan<T>(
 
     /**
      * Like {@link #and}, but a failure in the other plan does not stop the steps that follow it. The failure is still reported
-     * and retried, and the finalizers of a deleted resource stay until it ends.
+     * and retried, and the finalizers of a deleted resource stay until it ends. Later {@link #prune()} and
+     * {@link #remember} steps wait for the other plan, and so does an action that is to be remembered together with a failed one.
      *
      * <pre>{@code
      * return Plan.of(status).independently(monitoring(seen)).independently(ingress(seen)).and(server(seen));
@@ -375,7 +376,7 @@ public record Plan<T>(
 
     /**
      * Removes a finalizer from a resource that is being deleted, once the whole cleanup is done: no step has failed or
-     * {@linkplain #when waits}, and its Jobs have succeeded. For any other resource it does nothing.
+     * {@linkplain #when waits}, and the Jobs that it applies have succeeded. For any other resource it does nothing.
      *
      * <pre>{@code
      * return plan.apply(lastBackup).when(lastBackup.complete(), dropUser).release(FINALIZER);

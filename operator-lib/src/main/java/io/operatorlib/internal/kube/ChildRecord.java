@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotation by which an applied object names its resource and controller. It has no UID, so it survives a restore. Each kind
- * of resource has an annotation of its own. The format is stored:
+ * The annotation by which an applied object names its resource and controller. It has no UID, so it survives a restore. Each
+ * controller has an annotation of its own. The format is stored:
  *
  * <pre>child.operatorlib.io/sites.example.com_web: resource=hello;object=hello-web;owned</pre>
  *

@@ -109,7 +109,7 @@ record LiveCrd(JsonObject json) {
 
     /** Tells whether it is being deleted, and still exists because of its objects. */
     boolean terminating() {
-        return !Json.text(json, "metadata", "deletionTimestamp").isEmpty();
+        return Json.deleting(json);
     }
 
     /**

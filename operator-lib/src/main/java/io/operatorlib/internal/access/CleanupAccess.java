@@ -182,11 +182,7 @@ public final class CleanupAccess {
                 .map(subject -> Json.text(subject, "namespace"))
                 .filter(own -> !own.isEmpty())
                 .flatMap(own -> client.find(SelectedNamespaces.KIND, new ResourceKey("", own)).stream())
-                .anyMatch(own -> !isDeleting(own));
-    }
-
-    private static boolean isDeleting(JsonObject object) {
-        return !Json.text(object, "metadata", "deletionTimestamp").isEmpty();
+                .anyMatch(own -> !Json.deleting(own));
     }
 
     private boolean awaitsCleanup(Controller<?, ?> controller, String namespace) {
@@ -211,7 +207,7 @@ public final class CleanupAccess {
 
     private void setFinalizer(JsonObject binding, boolean wanted) {
         var finalizers = new LinkedHashSet<>(finalizersOf(binding));
-        if (wanted ? !isDeleting(binding) && finalizers.add(NAME) : finalizers.remove(NAME)) {
+        if (wanted ? !Json.deleting(binding) && finalizers.add(NAME) : finalizers.remove(NAME)) {
             JsonObject metadata = Json.with(new JsonObject(), "finalizers", Json.array(finalizers));
             metadata.addProperty("resourceVersion", Json.resourceVersion(binding));
             client.mergePatch(

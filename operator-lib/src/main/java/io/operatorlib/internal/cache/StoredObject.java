@@ -47,7 +47,7 @@ public final class StoredObject {
                 ? List.copyOf(
                         ChildRecord.of(json).stream().filter(ChildRecord::owned).toList())
                 : List.of();
-        this.deleting = !Json.text(json, "metadata", "deletionTimestamp").isEmpty();
+        this.deleting = Json.deleting(json);
         this.substance = Fingerprint.withoutStatus(json);
         this.text = text;
         this.problem = problem;

@@ -58,7 +58,7 @@ final class SpecGuard {
     /** Returns why the resource must not be reconciled. Reads the installed CRD if a new spec has unknown fields. */
     Optional<Failure> check(JsonObject resource) {
         JsonObject spec = Json.object(resource, "spec");
-        boolean deleting = !Json.text(resource, "metadata", "deletionTimestamp").isEmpty();
+        boolean deleting = Json.deleting(resource);
         long edit = Json.number(0, resource, "metadata", "generation") - (deleting ? 1 : 0);
         var now = new Declared(Json.uid(resource), edit, spec.toString());
         Declared before = accepted.get(Json.key(resource));

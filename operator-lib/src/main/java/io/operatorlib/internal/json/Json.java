@@ -102,6 +102,11 @@ public final class Json {
         return text(object, "metadata", "resourceVersion");
     }
 
+    /** Tells whether a Kubernetes object is being deleted. */
+    public static boolean deleting(JsonObject object) {
+        return !text(object, "metadata", "deletionTimestamp").isEmpty();
+    }
+
     /** A copy of an object with one member added or replaced. */
     public static JsonObject with(JsonObject object, String name, JsonElement value) {
         JsonObject copy = object.deepCopy();

@@ -36,12 +36,12 @@ final class PodChecks {
                         && !List.of("Succeeded", "Failed").contains(Json.text(pod, "status", "phase")))
                 .toList();
         Set<String> current = pods.stream()
-                .filter(pod -> !WorkloadProgress.deleting(pod) && WorkloadProgress.replicas(workload) > 0)
+                .filter(pod -> !Json.deleting(pod) && WorkloadProgress.replicas(workload) > 0)
                 .map(PodChecks::revision)
                 .collect(Collectors.toSet());
         // an evicted pod has nothing to do with the rollout, and stays as long as its node is lost
-        Predicate<JsonObject> surplus = pod ->
-                current.contains(revision(pod)) && WorkloadProgress.deleting(pod) && !holds(pod, "DisruptionTarget");
+        Predicate<JsonObject> surplus =
+                pod -> current.contains(revision(pod)) && Json.deleting(pod) && !holds(pod, "DisruptionTarget");
         return Stream.concat(
                         report(
                                 pods,
@@ -56,7 +56,7 @@ final class PodChecks {
     static List<Finding> findStuck(JsonObject set, List<JsonObject> selected) {
         var byName = new HashMap<String, JsonObject>();
         selected.stream()
-                .filter(pod -> belongsTo(pod, set) && !WorkloadProgress.deleting(pod))
+                .filter(pod -> belongsTo(pod, set) && !Json.deleting(pod))
                 .forEach(pod -> byName.put(name(pod), pod));
         List<JsonObject> pods =
                 podNames(set).map(byName::get).filter(Objects::nonNull).toList();

@@ -56,7 +56,7 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
         if (kind.equals("Job")) {
             return ofJob(status);
         }
-        if (deleting(workload) || behind(workload)) {
+        if (Json.deleting(workload) || behind(workload)) {
             return NOT_BEGUN;
         }
         if (kind.equals("DaemonSet")) {
@@ -113,10 +113,6 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
     public static boolean behind(JsonObject object) {
         return Json.number(0, object, "status", "observedGeneration")
                 < Json.number(0, object, "metadata", "generation");
-    }
-
-    public static boolean deleting(JsonObject object) {
-        return !Json.text(object, "metadata", "deletionTimestamp").isEmpty();
     }
 
     public static long replicas(JsonObject workload) {

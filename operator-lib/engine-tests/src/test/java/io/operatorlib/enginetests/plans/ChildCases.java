@@ -51,10 +51,6 @@ interface ChildCases {
                 .toList();
     }
 
-    private void awaitReconciled(String start) {
-        shop().await(start, () -> shop().said("a", "Reconciled").startsWith(start));
-    }
-
     @Test
     default void onlyWhatThisControllerHasAppliedForThisResourceIsPruned() {
         shop().start(
@@ -206,14 +202,14 @@ interface ChildCases {
         shop().declare("b", "off");
 
         shop().patch(SECRETS, "login", "{'data':{'two':null}}");
-        awaitReconciled("False SecretLost");
+        shop().awaitOutcome("False SecretLost");
         shop().client.delete(SECRETS, shop().key("login"), DeleteOptions.DEFAULT);
         shop().await("the loss", () -> shop().said("a", "Reconciled").contains("has been deleted"));
         assertThat(existing(SECRETS, "login")).isEmpty();
 
         String annotation = shop().said("a", "Reconciled").replaceAll(".*annotation (\\S+) .*", "$1");
         shop().patch(APPS, "a", "{'metadata':{'annotations':{'" + annotation + "':null}}}");
-        awaitReconciled("True");
+        shop().awaitOutcome("True");
         assertThat(value("one")).hasSize(32).isNotEqualTo(first);
     }
 
@@ -256,7 +252,7 @@ interface ChildCases {
                         "/secrets",
                         () -> shop().create(SECRETS, "{'metadata':{'name':'login'},'stringData':{'one':'mine'}}"));
         shop().submit("a", "one");
-        awaitReconciled("True");
+        shop().awaitOutcome("True");
         shop().declare("a", "one two");
 
         assertThat(shop().said("a", "Reconciled")).contains("add the keys [two]");

@@ -360,7 +360,7 @@ public final class StepRunner<S, T> {
     }
 
     private static boolean goingAsSoon(JsonObject live, Step.Delete step) {
-        if (Json.text(live, "metadata", "deletionTimestamp").isEmpty()) {
+        if (!Json.deleting(live)) {
             return false;
         }
         long current = Json.number(0, live, "metadata", "deletionGracePeriodSeconds");
@@ -466,8 +466,7 @@ public final class StepRunner<S, T> {
 
     private boolean lives(ObjectRef owner, Snapshot<S, T> from) {
         return writer.find(owner, from.meta().uid())
-                .filter(object ->
-                        Json.text(object, "metadata", "deletionTimestamp").isEmpty())
+                .filter(object -> !Json.deleting(object))
                 .isPresent();
     }
 }

@@ -114,7 +114,7 @@ final class WorkloadApplier<S, T> {
         Optional<JsonObject> live = runner.live(attempt, desired.target());
         if (step.replaceable()
                 && !from.meta().deleting()
-                && live.filter(WorkloadProgress::deleting).isPresent()) {
+                && live.filter(Json::deleting).isPresent()) {
             throw replacing();
         }
         if (step.autoscaled()) {

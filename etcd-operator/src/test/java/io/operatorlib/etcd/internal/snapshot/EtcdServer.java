@@ -45,11 +45,11 @@ public final class EtcdServer implements AutoCloseable {
         this.keys = KVGrpc.newBlockingStub(channel).withWaitForReady();
     }
 
-    static EtcdServer start(Path folder) throws IOException {
+    public static EtcdServer start(Path folder) throws IOException {
         return start(Programs.etcd(), folder);
     }
 
-    static EtcdServer start(Path program, Path folder) throws IOException {
+    public static EtcdServer start(Path program, Path folder) throws IOException {
         return start(program, folder, Loopback.host());
     }
 
@@ -90,11 +90,11 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Returns the revision. */
-    long put(String key, String value) {
+    public long put(String key, String value) {
         return put(key, ByteString.copyFromUtf8(value));
     }
 
-    long put(String key, ByteString value) {
+    public long put(String key, ByteString value) {
         return keys().put(PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))
                         .setValue(value)
@@ -104,18 +104,18 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Reads a key, as soon as the cluster serves. */
-    RangeResponse get(String key) {
+    public RangeResponse get(String key) {
         return keys().range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .build());
     }
 
-    long revision() {
+    public long revision() {
         return get("any").getHeader().getRevision();
     }
 
     /** Returns the revision. */
-    long delete(String key) {
+    public long delete(String key) {
         return keys().deleteRange(DeleteRangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))
                         .build())
@@ -124,7 +124,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Writes keys with consecutive numbers in one transaction, and returns the revision. */
-    long putMany(int first, int count) {
+    public long putMany(int first, int count) {
         var change = TxnRequest.newBuilder();
         for (int number = first; number < first + count; number++) {
             change.addSuccess(RequestOp.newBuilder()
@@ -134,7 +134,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** @param type 1 for NOSPACE, 2 for CORRUPT; after that one, etcd refuses reads */
-    void raiseAlarm(int type) {
+    public void raiseAlarm(int type) {
         MaintenanceGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(20, TimeUnit.SECONDS)
                 .alarm(AlarmRequest.newBuilder()
@@ -145,7 +145,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Writes and deletes some keys in one transaction, out of a number of them. */
-    long change(Random random, int keys) {
+    public long change(Random random, int keys) {
         var change = TxnRequest.newBuilder();
         random.ints(1 + random.nextInt(40), 0, keys).distinct().forEach(number -> {
             var key = ByteString.copyFromUtf8("key" + number);
@@ -163,7 +163,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Compacts, and waits until the old revisions are deleted if physical. */
-    void compact(long revision, boolean physical) {
+    public void compact(long revision, boolean physical) {
         keys().compact(CompactionRequest.newBuilder()
                 .setRevision(revision)
                 .setPhysical(physical)
@@ -171,7 +171,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** Enables authentication. The only user is {@code root}. */
-    void requirePassword(String password) {
+    public void requirePassword(String password) {
         var auth = AuthGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
         auth.userAdd(AuthUserAddRequest.newBuilder()
                 .setName("root")
@@ -185,7 +185,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /** The number of keys with a prefix that a user reads; an empty name is no user. */
-    long count(String prefix, String user, String password) {
+    public long count(String prefix, String user, String password) {
         var headers = new Metadata();
         if (!user.isEmpty()) {
             var login = AuthGrpc.newBlockingStub(channel)

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /** A call of the command, and the JSON line that it printed. */
-record Run(int exitCode, JsonObject result) {
-    static Run snapshot(String... arguments) {
+public record Run(int exitCode, JsonObject result) {
+    public static Run snapshot(String... arguments) {
         return snapshot(Map.of(), arguments);
     }
 
-    static Run snapshot(Map<String, String> environment, String... arguments) {
+    public static Run snapshot(Map<String, String> environment, String... arguments) {
         return snapshot(environment, new Progress(), arguments);
     }
 
@@ -31,24 +31,24 @@ record Run(int exitCode, JsonObject result) {
                 JsonParser.parseString(out.toString(StandardCharsets.UTF_8)).getAsJsonObject());
     }
 
-    String text(String field) {
+    public String text(String field) {
         return result.get(field).getAsString();
     }
 
-    long number(String field) {
+    public long number(String field) {
         return result.get(field).getAsLong();
     }
 
-    boolean verified() {
+    public boolean verified() {
         return result.get("verified").getAsBoolean();
     }
 
-    String reason() {
+    public String reason() {
         return result.has("reason") ? text("reason") : "success: " + result;
     }
 
     /** Runs the command in a process of its own, which the first words start. */
-    static Run inProcess(List<String> launcher, String... arguments) throws IOException, InterruptedException {
+    public static Run inProcess(List<String> launcher, String... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(launcher);
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

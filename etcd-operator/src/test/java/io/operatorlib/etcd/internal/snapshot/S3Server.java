@@ -18,18 +18,19 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import testsupport.Loopback;
 
 /** A process of a real S3 server on a loopback address of its own, with the bucket {@value #BUCKET}. */
-final class S3Server implements AutoCloseable {
-    static final String BUCKET = "backups";
-    static final int PORT = 7070;
+public final class S3Server implements AutoCloseable {
+    public static final String BUCKET = "backups";
+    public static final int PORT = 7070;
     private static final String KEY = "tester";
     private static final String SECRET = "tester-secret";
 
-    static final Map<String, String> CREDENTIALS = Map.of("AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
+    public static final Map<String, String> CREDENTIALS =
+            Map.of("AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
 
     private final Process process;
     private final Path data;
     private final S3Client client;
-    final String host;
+    public final String host;
 
     private S3Server(Process process, Path data, String host) {
         this.process = process;
@@ -44,7 +45,7 @@ final class S3Server implements AutoCloseable {
                 .build();
     }
 
-    static S3Server start(Path program, Path folder) throws IOException, InterruptedException {
+    public static S3Server start(Path program, Path folder) throws IOException, InterruptedException {
         String host = Loopback.host();
         var data = Files.createDirectories(folder.resolve("s3/data"));
         var metadata = Files.createDirectories(folder.resolve("s3/metadata"));
@@ -79,23 +80,23 @@ final class S3Server implements AutoCloseable {
         }
     }
 
-    String url() {
+    public String url() {
         return "http://" + host + ":" + PORT;
     }
 
     /** The file in which the server keeps an object. */
-    Path file(String key) {
+    public Path file(String key) {
         return data.resolve(BUCKET).resolve(key);
     }
 
-    List<String> keys() {
+    public List<String> keys() {
         return client.listObjectsV2(request -> request.bucket(BUCKET)).contents().stream()
                 .map(S3Object::key)
                 .toList();
     }
 
     /** Creates a bucket in which no version can be deleted for a day. */
-    void createLockedBucket(String bucket) {
+    public void createLockedBucket(String bucket) {
         client.createBucket(request -> request.bucket(bucket).objectLockEnabledForBucket(true));
         client.putObjectLockConfiguration(request -> request.bucket(bucket)
                 .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
@@ -103,19 +104,19 @@ final class S3Server implements AutoCloseable {
                                 time -> time.mode("COMPLIANCE").days(1)))));
     }
 
-    int versions(String bucket) {
+    public int versions(String bucket) {
         return client.listObjectVersions(request -> request.bucket(bucket))
                 .versions()
                 .size();
     }
 
-    int unfinishedUploads() {
+    public int unfinishedUploads() {
         return client.listMultipartUploads(request -> request.bucket(BUCKET))
                 .uploads()
                 .size();
     }
 
-    void beginUpload(String key) {
+    public void beginUpload(String key) {
         client.createMultipartUpload(request -> request.bucket(BUCKET).key(key));
     }
 

@@ -21,12 +21,17 @@ final class BackupCheck {
             problems.add("there is no EtcdCluster " + spec.cluster()
                     + " in this namespace: create it, or correct spec.cluster");
         }
-        new SnapshotAccess(spec.store(), spec.volume()).problem("spec.").ifPresent(problems::add);
+        spec.access().problem("spec.").ifPresent(problems::add);
         problems.addAll(
                 TemplateRules.BACKUP.problems("spec.pod.template", spec.ownPod().template()));
         source.resource()
                 .ifPresent(cluster -> problems.addAll(cluster.inherited().problems()));
         problems.addAll(schedule(spec.schedule()));
+        if (spec.isContinuous() && reached && source.resource().isEmpty()) {
+            problems.add(
+                    "spec.schedule.continuous needs an EtcdCluster of this namespace: remove it, or name the cluster"
+                            + " in spec.cluster and remove spec.endpoints");
+        }
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 

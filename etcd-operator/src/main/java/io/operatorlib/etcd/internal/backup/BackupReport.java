@@ -163,6 +163,8 @@ final class BackupReport {
                 verified,
                 cron.orElse(null),
                 jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).name(),
+                null,
+                null,
                 null);
     }
 

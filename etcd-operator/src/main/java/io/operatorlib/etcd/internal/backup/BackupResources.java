@@ -187,16 +187,14 @@ public final class BackupResources {
         var template = PodOverrides.applied(
                 inherited.applied(new V1PodTemplateSpec().metadata(defaults).spec(spec)), own.settings());
         var meta = Objects.requireNonNull(template.getMetadata());
-        new SnapshotAccess(seen.spec().store(), seen.spec().volume())
-                .podLabels()
-                .forEach(meta::putLabelsItem);
+        seen.spec().access().podLabels().forEach(meta::putLabelsItem);
         BackupNames.labels().forEach(meta::putLabelsItem);
         BackupNames.annotations(seen.meta()).forEach(meta::putAnnotationsItem);
         return template;
     }
 
     private V1PodSpec pod(List<String> retention) {
-        var access = new SnapshotAccess(seen.spec().store(), seen.spec().volume());
+        var access = seen.spec().access();
         var container = program(CONTAINER, image, arguments(access, retention));
         container.addEnvItem(new V1EnvVar().name("NETWORK_WAIT_SECONDS").value(NETWORK_WAIT_SECONDS));
         access.mount(container);
@@ -261,6 +259,9 @@ public final class BackupResources {
                 "--target",
                 access.url()));
         arguments.addAll(access.options());
+        given(seen.spec().compression())
+                .filter(name -> !name.equals("none"))
+                .ifPresent(name -> arguments.addAll(List.of("--compression", name)));
         arguments.addAll(retention);
         if (!source.members().isEmpty()) {
             arguments.addAll(List.of("--members", String.join(",", source.members())));

@@ -4,8 +4,10 @@ import io.operatorlib.Kind;
 import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Minimum;
+import io.operatorlib.crd.Pattern;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.EmptyValues;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotPod;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
@@ -54,13 +56,23 @@ public record BackupSpec(
         String userSecret,
 
         @Description("Overrides for backup pods, which inherit most of the cluster's pod settings.") @Nullable
-        SnapshotPod pod) {
+        SnapshotPod pod,
+
+        @Description("Encrypts snapshots and changes with age before they are stored. Default: no encryption.")
+        @Nullable
+        SnapshotEncryption encryption,
+
+        @Description("Compression of the stored files: gzip or none. Default: none.")
+        @Pattern(EmptyValues.OR_PATTERN + "^(gzip|none)$")
+        @Nullable
+        String compression) {
 
     public BackupSpec {
         cluster = EmptyValues.text(cluster);
         clientTlsSecret = EmptyValues.text(clientTlsSecret);
         serviceAccountName = EmptyValues.text(serviceAccountName);
         userSecret = EmptyValues.text(userSecret);
+        compression = EmptyValues.text(compression);
         store = EmptyValues.object(EmptyValues.removed(store));
         schedule = EmptyValues.object(EmptyValues.removed(schedule));
         volume = EmptyValues.object(EmptyValues.removed(volume));
@@ -98,11 +110,27 @@ public record BackupSpec(
                             + " before a restore or an upgrade. Those of other existing EtcdBackups stay. Default: never.")
             @Minimum(1)
             @Nullable
-            Integer maxAgeDays) {}
+            Integer maxAgeDays,
+
+            @Description(
+                    "Whether to also store every change between snapshots, for a restore to a time or a revision. Only"
+                            + " for an EtcdCluster. Default: false.")
+            @Nullable
+            Boolean continuous) {}
 
     /** The kind with this spec. */
     public static final Kind<BackupSpec, BackupStatus> KIND =
             Kind.of(EtcdCluster.GROUP, "v1", "EtcdBackup", BackupSpec.class, BackupStatus.class);
+
+    /** Tells whether the changes between snapshots are stored, too. */
+    public boolean isContinuous() {
+        return schedule != null && Boolean.TRUE.equals(schedule.continuous());
+    }
+
+    /** How the pods of this backup reach its files. */
+    public SnapshotAccess access() {
+        return new SnapshotAccess(store, volume, encryption);
+    }
 
     /** The settings of the pod; none if the spec has none. */
     public SnapshotPod ownPod() {

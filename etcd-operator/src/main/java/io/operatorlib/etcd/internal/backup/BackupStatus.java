@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import io.operatorlib.crd.Description;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The observed state of the backups of a cluster, for users. The operator never bases a decision on it. */
@@ -20,11 +21,49 @@ public record BackupStatus(
         String job,
 
         @Description("One of Working, Waiting, Suspended or Failing. See the Ready condition for details.") @Nullable
-        String phase) {
+        String phase,
 
-    BackupStatus inPhase(String next) {
-        return new BackupStatus(snapshot, lastVerified, cron, job, next);
+        @Description("The public keys of the encrypted snapshots, as of the most recent one.") @Nullable
+        Keys encryption,
+
+        @Description("The state of the continuous backup.") @Nullable
+        Continuous continuous) {
+
+    public BackupStatus inPhase(String next) {
+        return new BackupStatus(snapshot, lastVerified, cron, job, next, encryption, continuous);
     }
+
+    public BackupStatus with(@Nullable Continuous next) {
+        return new BackupStatus(snapshot, lastVerified, cron, job, phase, encryption, next);
+    }
+
+    /** Public keys of age. */
+    public record Keys(
+            @Description("The keys that decrypt the most recent snapshot.")
+            List<String> keys,
+
+            @Description("The keys that the kept snapshots need. Keep them in the Secret.")
+            List<String> neededKeys,
+
+            @Description("The needed keys that the Secret lacks.")
+            List<String> missingKeys) {}
+
+    /** What the uploader has reported. */
+    public record Continuous(
+            @Description("The periods to which the cluster can be restored, oldest first.")
+            List<Period> periods,
+
+            @Description("Seconds since the store last had all changes; 0 while the uploader keeps up.") @Nullable
+            Long lagSeconds) {}
+
+    /** A snapshot, and all changes after it up to a revision. */
+    public record Period(
+            @Description("The earliest time. Absent if only revisions can be named.") @Nullable
+            Instant from,
+
+            @Description("The latest time.") @Nullable Instant until,
+            @Description("The earliest revision.") long fromRevision,
+            @Description("The latest revision.") long toRevision) {}
 
     /** A stored snapshot. */
     public record Snapshot(

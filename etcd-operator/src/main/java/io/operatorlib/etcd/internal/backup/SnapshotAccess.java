@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Pods;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.ArrayList;
@@ -24,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  * How a container of the snapshot program reaches the place of the snapshots: its arguments, credentials and volumes.
  *
  * @param store either this or the volume is set
+ * @param encryption null if the files are in plain text
  */
 public record SnapshotAccess(
-        @Nullable StoreSpec store, @Nullable SnapshotVolume volume) {
+        @Nullable StoreSpec store,
+        @Nullable SnapshotVolume volume,
+        @Nullable SnapshotEncryption encryption) {
     private static final String VOLUME = "snapshots";
     private static final String MOUNT = "/snapshots";
     private static final String CREDENTIALS = "store-credentials";
@@ -35,6 +39,8 @@ public record SnapshotAccess(
     private static final String CA = "store-ca";
     private static final String CA_MOUNT = "/etc/store-ca";
     private static final String CA_FILE = "ca.crt";
+    private static final String AGE_KEYS = "encryption-keys";
+    private static final String AGE_KEYS_MOUNT = "/etc/encryption-keys";
 
     /** Azure's webhook gives a token only to pods with this label. */
     private static final String AZURE_IDENTITY = "azure.workload.identity/use";
@@ -71,6 +77,10 @@ public record SnapshotAccess(
      * @param field the field that contains the store and the volume, with a dot at its end
      */
     public Optional<String> problem(String field) {
+        return placeProblem(field).or(() -> Optional.ofNullable(encryption).flatMap(keys -> keys.problem(field)));
+    }
+
+    private Optional<String> placeProblem(String field) {
         if (store == null && volume == null) {
             return Optional.of(field + "store and " + field + "volume are missing: set one of them");
         }
@@ -143,7 +153,8 @@ public record SnapshotAccess(
                         null,
                         null,
                         null),
-                volume);
+                volume,
+                encryption);
     }
 
     private boolean is(StoreSpec.Type type) {
@@ -175,10 +186,13 @@ public record SnapshotAccess(
 
     /** The arguments besides the URL. */
     public List<String> options() {
-        if (store == null) {
-            return List.of();
-        }
         var options = new ArrayList<String>();
+        if (encryption != null) {
+            add(options, "--keys", AGE_KEYS_MOUNT);
+        }
+        if (store == null) {
+            return options;
+        }
         boolean s3 = is(StoreSpec.Type.S3) || is(StoreSpec.Type.OSS);
         add(options, s3 ? "--s3-endpoint" : "--store-endpoint", endpoint(store));
         add(options, "--s3-region", store.region());
@@ -230,12 +244,16 @@ public record SnapshotAccess(
     }
 
     /**
-     * Gives a container the credentials and the volume. A Secret has either keys or files, so each of them is optional: the
+     * Gives a container the Secrets and the volume. A Secret has either keys or files, so each of them is optional: the
      * program tells which are missing.
      */
     public void mount(V1Container container) {
         if (volume != null) {
             container.addVolumeMountsItem(new V1VolumeMount().name(VOLUME).mountPath(MOUNT));
+        }
+        if (encryption != null) {
+            container.addVolumeMountsItem(
+                    new V1VolumeMount().name(AGE_KEYS).mountPath(AGE_KEYS_MOUNT).readOnly(true));
         }
         if (caVolume().isPresent()) {
             container.addVolumeMountsItem(
@@ -290,6 +308,14 @@ public record SnapshotAccess(
             volumes.add(new V1Volume()
                     .name(CREDENTIALS)
                     .secret(new V1SecretVolumeSource().secretName(secret()).optional(true)));
+        }
+        if (encryption != null) {
+            // optional, so that the program starts and reports that it has no key
+            volumes.add(new V1Volume()
+                    .name(AGE_KEYS)
+                    .secret(new V1SecretVolumeSource()
+                            .secretName(encryption.secret())
+                            .optional(true)));
         }
         return volumes;
     }

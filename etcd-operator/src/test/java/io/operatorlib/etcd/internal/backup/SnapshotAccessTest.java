@@ -26,7 +26,7 @@ final class SnapshotAccessTest {
     }
 
     private static SnapshotAccess access(String store) {
-        return new SnapshotAccess(new Gson().fromJson("{'path':'a/b'," + store + "}", StoreSpec.class), null);
+        return new SnapshotAccess(new Gson().fromJson("{'path':'a/b'," + store + "}", StoreSpec.class), null, null);
     }
 
     @ParameterizedTest

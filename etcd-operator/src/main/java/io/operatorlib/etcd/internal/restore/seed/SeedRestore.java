@@ -85,7 +85,7 @@ public record SeedRestore(
      * @param field the field that contains the store and the volume, with a dot at its end
      */
     public static Optional<String> problem(String field, RestoreSource source) {
-        return new SnapshotAccess(source.store(), source.volume()).problem(field);
+        return new SnapshotAccess(source.store(), source.volume(), null).problem(field);
     }
 
     /** What is wrong with the settings of the pod; empty if nothing is. */
@@ -104,7 +104,7 @@ public record SeedRestore(
     }
 
     public SnapshotAccess access() {
-        var access = new SnapshotAccess(source.store(), source.volume());
+        var access = new SnapshotAccess(source.store(), source.volume(), null);
         return revision == null ? access.forEarlierRelease() : access;
     }
 

@@ -13,6 +13,7 @@
   <properties>
     <test.jit>${test.jit.simulations}</test.jit>
     <module.name>io.operatorlib.etcd</module.name>
+    <jagged.version>1.0.0</jagged.version>
   </properties>
 
   <dependencies>
@@ -97,6 +98,29 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
+
+    <!-- age, the encryption of snapshots -->
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-api</artifactId>
+      <version>${jagged.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-framework</artifactId>
+      <version>${jagged.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+      <version>${jagged.version}</version>
     </dependency>
 
     <!-- The libraries of the stores come without their HTTP clients: all send through the OkHttp of client-java. -->

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** The snapshots of one cluster in a store. */
-final class Catalog {
+public final class Catalog {
     /** After this time an unfinished upload belongs to a process that is gone. */
     private static final Duration ABANDONED = Duration.ofDays(1);
 
@@ -39,19 +39,19 @@ final class Catalog {
     private final String cluster;
 
     /** A snapshot with its manifest. */
-    record Snapshot(String key, Manifest manifest) {}
+    public record Snapshot(String key, Manifest manifest) {}
 
     /** A snapshot whose manifest cannot be read, for example because it is archived, damaged, or of a later release. */
-    record Unreadable(String key, SnapshotException cause) {}
+    public record Unreadable(String key, SnapshotException cause) {}
 
     /**
      * What is in the folder of the cluster, each the newest first.
      *
      * @param withoutManifest the keys of files that are being written, or whose manifest was lost
      */
-    record Listing(List<Snapshot> snapshots, List<Unreadable> unreadable, List<String> withoutManifest) {
+    public record Listing(List<Snapshot> snapshots, List<Unreadable> unreadable, List<String> withoutManifest) {
         /** Names the unreadable snapshots; empty if there are none. */
-        Optional<String> passedOver() {
+        public Optional<String> passedOver() {
             return unreadable.stream()
                     .findFirst()
                     .map(first -> "passed over " + name(first.key())
@@ -62,22 +62,22 @@ final class Catalog {
     }
 
     /** The key for a snapshot that begins at this time. Its random end sets it apart from that of another Job. */
-    static String newKey(String cluster, Instant time) {
+    public static String newKey(String cluster, Instant time) {
         return cluster + "/" + TIME.format(time) + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt())
                 + Manifest.SNAPSHOT;
     }
 
     /** The name by which a user chooses a snapshot. */
-    static String name(String key) {
+    public static String name(String key) {
         return key.substring(key.lastIndexOf('/') + 1);
     }
 
-    Catalog(SnapshotStore store, String cluster) {
+    public Catalog(SnapshotStore store, String cluster) {
         this.store = store;
         this.cluster = cluster;
     }
 
-    Listing list() {
+    public Listing list() {
         var keys = new TreeSet<String>();
         store.list(cluster).forEach(item -> keys.add(item.key()));
         var listing = new Listing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -115,7 +115,7 @@ final class Catalog {
      *
      * @return how many were deleted
      */
-    int prune(Listing listing, Snapshot saved, int keep) {
+    public int prune(Listing listing, Snapshot saved, int keep) {
         boolean verified = saved.manifest().verified();
         int kept = 1;
         var surplus = new ArrayList<Snapshot>();
@@ -138,7 +138,7 @@ final class Catalog {
     }
 
     /** Deletes snapshots. One that cannot be deleted does not keep the others. */
-    void deleteAll(List<Snapshot> snapshots) {
+    public void deleteAll(List<Snapshot> snapshots) {
         SnapshotException failure = null;
         for (var snapshot : snapshots) {
             try {
@@ -170,7 +170,7 @@ final class Catalog {
     }
 
     /** Deletes what killed processes left behind. */
-    void deleteAbandoned(Instant now) {
+    public void deleteAbandoned(Instant now) {
         var before = now.minus(ABANDONED);
         try {
             store.deleteUnfinished(cluster, before);

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Connections to etcd with the certificates and the user that etcdctl's environment variables name. */
-record EtcdAccess(Map<String, String> environment) {
+public record EtcdAccess(Map<String, String> environment) {
     /** etcd closes connections that ask more often than every five seconds whether it is alive. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
 
@@ -37,7 +37,7 @@ record EtcdAccess(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
-    ManagedChannel open(URI endpoint) {
+    public ManagedChannel open(URI endpoint) {
         boolean tls = "https".equals(endpoint.getScheme());
         int port = endpoint.getPort() == -1 ? 2379 : endpoint.getPort();
         try {
@@ -78,7 +78,7 @@ record EtcdAccess(Map<String, String> environment) {
     }
 
     /** The channel with a new token of the user, because old ones expire during a long upload. */
-    Channel authenticated(ManagedChannel channel, Duration atMost) {
+    public Channel authenticated(ManagedChannel channel, Duration atMost) {
         var user = value("ETCDCTL_USER");
         if (user.isEmpty()) {
             return channel;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A member of the cluster that answered, and what it said. */
-final class EtcdMember implements AutoCloseable {
+public final class EtcdMember implements AutoCloseable {
     /** A hash of a database of 8 GB takes half a minute. */
     private static final Duration HASH = Duration.ofMinutes(2);
 
@@ -49,7 +49,7 @@ final class EtcdMember implements AutoCloseable {
     }
 
     /** Connects to a member, and asks it for its status. */
-    static EtcdMember open(URI endpoint, EtcdAccess access) {
+    public static EtcdMember open(URI endpoint, EtcdAccess access) {
         var channel = access.open(endpoint);
         try {
             var status = MaintenanceGrpc.newBlockingStub(access.authenticated(channel, STATUS))
@@ -62,21 +62,21 @@ final class EtcdMember implements AutoCloseable {
         }
     }
 
-    URI endpoint() {
+    public URI endpoint() {
         return endpoint;
     }
 
-    StatusResponse status() {
+    public StatusResponse status() {
         return status;
     }
 
     /** Tells whether the same member has answered at another endpoint. */
-    boolean isSame(EtcdMember other) {
+    public boolean isSame(EtcdMember other) {
         return clusterId().equals(other.clusterId())
                 && status.getHeader().getMemberId() == other.status.getHeader().getMemberId();
     }
 
-    String clusterId() {
+    public String clusterId() {
         return Long.toHexString(status.getHeader().getClusterId());
     }
 
@@ -85,7 +85,7 @@ final class EtcdMember implements AutoCloseable {
      *
      * @param consumer gets pieces of 32 KiB
      */
-    void snapshot(Progress progress, Consumer<byte[]> consumer) {
+    public void snapshot(Progress progress, Consumer<byte[]> consumer) {
         try {
             var pieces = MaintenanceGrpc.newBlockingStub(access.authenticated(channel, STATUS))
                     .withDeadlineAfter(progress.remaining())
@@ -101,7 +101,7 @@ final class EtcdMember implements AutoCloseable {
     }
 
     /** The member list, as this member knows it. That needs no quorum. */
-    List<Member> members() {
+    public List<Member> members() {
         try {
             return ClusterGrpc.newBlockingStub(access.authenticated(channel, STATUS))
                     .withDeadlineAfter(STATUS)
@@ -117,7 +117,7 @@ final class EtcdMember implements AutoCloseable {
      *
      * @param compacted the last compaction that the snapshot has
      */
-    HashKVResponse hash(long revision, long compacted, Progress progress) {
+    public HashKVResponse hash(long revision, long compacted, Progress progress) {
         try {
             var asked = access.authenticated(channel, STATUS);
             catchUp(asked);

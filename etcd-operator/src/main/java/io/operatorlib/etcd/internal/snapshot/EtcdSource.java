@@ -16,12 +16,12 @@ import java.util.List;
  *
  * @param voters the number of voting members in the member list
  */
-record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) implements AutoCloseable {
+public record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) implements AutoCloseable {
     /** How far the log of a healthy member may be behind: a moment's writes. */
     private static final long LAG = 1000;
 
     /** Connects to the endpoints, and to the other voting members of their member list: an endpoint may be a Service. */
-    static EtcdSource open(List<URI> endpoints, EtcdAccess access) {
+    public static EtcdSource open(List<URI> endpoints, EtcdAccess access) {
         var failures = new ArrayList<SnapshotException>();
         var members = connect(endpoints, access, failures);
         try {
@@ -42,7 +42,7 @@ record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) implement
     }
 
     /** The member to take a snapshot from, among these endpoints only. */
-    static EtcdMember best(List<URI> endpoints, EtcdAccess access) {
+    public static EtcdMember best(List<URI> endpoints, EtcdAccess access) {
         var failures = new ArrayList<SnapshotException>();
         var members = connect(endpoints, access, failures);
         try {
@@ -107,11 +107,11 @@ record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) implement
     }
 
     /** The voting members that answer. */
-    List<EtcdMember> answering() {
+    public List<EtcdMember> answering() {
         return all.stream().filter(any -> !any.status().getIsLearner()).toList();
     }
 
-    boolean isMajority(int members) {
+    public boolean isMajority(int members) {
         return members > voters / 2;
     }
 

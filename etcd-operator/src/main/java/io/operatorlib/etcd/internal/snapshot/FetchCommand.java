@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * {@code snapshot fetch}. The file appears when it is complete and checked; until then, and after a failure, there is none, or
  * the one that was there before.
  */
-final class FetchCommand {
+public final class FetchCommand {
     private static final int BUFFER = 1 << 16;
 
     /** Enough to recognise a mistyped one. */
@@ -43,7 +43,7 @@ final class FetchCommand {
         this.store = store;
     }
 
-    static JsonObject run(Arguments arguments, Progress progress) {
+    public static JsonObject run(Arguments arguments, Progress progress) {
         var into = Path.of(arguments.get("--into")).toAbsolutePath();
         if (arguments.find("--endpoints").isPresent()) {
             return MemberFetch.run(arguments, progress, into);
@@ -256,7 +256,7 @@ final class FetchCommand {
     }
 
     /** The revision of a snapshot that has no manifest. */
-    static long revision(Path file, PageIndex index, String what) {
+    public static long revision(Path file, PageIndex index, String what) {
         var folder = new FolderStore(Objects.requireNonNull(file.getParent()));
         try {
             return KeyTree.read(index, (at, length) -> folder.read(String.valueOf(file.getFileName()), at, length))

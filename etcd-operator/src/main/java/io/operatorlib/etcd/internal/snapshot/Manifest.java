@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the backup that took it, whose retention alone may delete it; null if an earlier release stored it
  * @param clusterUid the UID of the EtcdCluster, which a restore does not change; null if it is not known
  */
-record Manifest(
+public record Manifest(
         int format,
         String cluster,
         String clusterId,
@@ -46,21 +46,21 @@ record Manifest(
         @Nullable JsonObject resource,
         @Nullable String owner,
         @Nullable String clusterUid) {
-    static final int FORMAT = 1;
+    public static final int FORMAT = 1;
 
     /** The ending of a manifest's name, where the snapshot has {@link #SNAPSHOT}. */
-    static final String ENDING = ".json";
+    public static final String ENDING = ".json";
 
-    static final String SNAPSHOT = ".db";
+    public static final String SNAPSHOT = ".db";
 
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create();
 
-    static String keyOf(String snapshot) {
+    public static String keyOf(String snapshot) {
         return snapshot.substring(0, snapshot.length() - SNAPSHOT.length()) + ENDING;
     }
 
-    static Manifest parse(String key, byte[] json) {
+    public static Manifest parse(String key, byte[] json) {
         try {
             var text = new String(json, StandardCharsets.UTF_8);
             var format = Objects.requireNonNull(GSON.fromJson(text, JsonObject.class))
@@ -88,16 +88,16 @@ record Manifest(
         }
     }
 
-    Instant time() {
+    public Instant time() {
         return Instant.parse(takenAt);
     }
 
-    byte[] json() {
+    public byte[] json() {
         return (GSON.toJson(this) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** What the command prints of a snapshot. */
-    JsonObject result(SnapshotStore store, String key) {
+    public JsonObject result(SnapshotStore store, String key) {
         var result = new JsonObject();
         String url = store.url(key);
         result.addProperty("key", Target.parse(url).path());

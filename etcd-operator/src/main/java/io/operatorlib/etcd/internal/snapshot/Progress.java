@@ -5,22 +5,22 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.time.Duration;
 
 /** Ends a command in an orderly way when its time is over, or when the process is told to end. */
-final class Progress {
+public final class Progress {
     private volatile boolean interrupted;
     private long end = Long.MAX_VALUE;
     private Duration limit = Duration.ZERO;
 
-    void limit(Duration atMost) {
+    public void limit(Duration atMost) {
         limit = atMost;
         end = System.nanoTime() + atMost.toNanos();
     }
 
-    void interrupt() {
+    public void interrupt() {
         interrupted = true;
     }
 
     /** To be called between two pieces of data. */
-    void check() {
+    public void check() {
         if (interrupted) {
             throw new SnapshotException(
                     Reason.Interrupted, "the process was told to end before the command was finished");
@@ -29,7 +29,7 @@ final class Progress {
     }
 
     /** The time that is left, which is more than zero. */
-    Duration remaining() {
+    public Duration remaining() {
         long left = end - System.nanoTime();
         if (left <= 0) {
             throw timeout();
@@ -37,7 +37,7 @@ final class Progress {
         return Duration.ofNanos(left);
     }
 
-    SnapshotException timeout() {
+    public SnapshotException timeout() {
         return new SnapshotException(
                 Reason.Timeout,
                 "not finished after " + limit.toSeconds() + " s; allow more time, or look for what is slow");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantees.</b> If anything fails before the manifest is written, nothing of the snapshot stays in the store. If the
  * process is killed, a later call removes what it left.
  */
-final class SaveCommand {
+public final class SaveCommand {
     /** The owner of snapshots for which none is named. */
     private static final String COMMAND = "snapshot save";
 
@@ -46,7 +46,7 @@ final class SaveCommand {
         this.progress = progress;
     }
 
-    static JsonObject run(Arguments arguments, Progress progress) {
+    public static JsonObject run(Arguments arguments, Progress progress) {
         String cluster = arguments.cluster();
         var keep = arguments.number("--keep");
         var maxAge = arguments.number("--max-age-days");

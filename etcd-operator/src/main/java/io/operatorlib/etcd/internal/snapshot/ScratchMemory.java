@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Room for the hashes of keys: on the heap at first, and then in a temporary file that is mapped into memory. The kernel writes its
  * pages out when the container is short of memory, so the number of keys is limited by the disk only.
  */
-final class ScratchMemory implements KeyHash.Memory, AutoCloseable {
+public final class ScratchMemory implements KeyHash.Memory, AutoCloseable {
     /** The rest of the heap is for the connections and the index of the pages. */
     private static final int SHARE_OF_HEAP = 8;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * without data, or of another installation. The newest one continues another if it has the same etcd cluster or EtcdCluster, or if
  * its cluster was restored after that snapshot was taken.
  */
-final class SnapshotChoice {
+public final class SnapshotChoice {
     /** Earlier releases restored a billion above the revision of the snapshot. */
     private static final long RESTORED = 1_000_000_000;
 
@@ -41,7 +41,7 @@ final class SnapshotChoice {
      *
      * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
      */
-    static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
+    public static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
         var readable = listing.snapshots().stream().findFirst();
         for (var unreadable : listing.unreadable()) {
             if (readable.isEmpty() || unreadable.key().compareTo(readable.get().key()) > 0) {
@@ -59,7 +59,7 @@ final class SnapshotChoice {
     }
 
     /** Leaves out the snapshots of other owners. Fails if there are only such. */
-    static Catalog.Listing limitTo(String owner, Catalog.Listing listing) {
+    public static Catalog.Listing limitTo(String owner, Catalog.Listing listing) {
         var owned = listing.snapshots().stream()
                 .filter(any -> owner.equals(any.manifest().owner()))
                 .toList();

@@ -13,7 +13,7 @@ import java.util.List;
  * The SHA-256 of a snapshot file while it streams by, and whether the file is whole: its last 32 bytes are the SHA-256 of all
  * before them.
  */
-final class SnapshotDigest {
+public final class SnapshotDigest {
     private static final int TRAILER = 32;
 
     /** etcd looks at the size to tell a snapshot from a copied database, which has no trailer. */
@@ -41,7 +41,7 @@ final class SnapshotDigest {
         }
     }
 
-    void update(byte[] bytes, int offset, int length) {
+    public void update(byte[] bytes, int offset, int length) {
         if (size < first.length) {
             System.arraycopy(bytes, offset, first, (int) size, Math.min(length, first.length - (int) size));
         }
@@ -60,7 +60,7 @@ final class SnapshotDigest {
         holding += length - surplus;
     }
 
-    long size() {
+    public long size() {
         return size;
     }
 
@@ -70,7 +70,7 @@ final class SnapshotDigest {
      * @param what the name of the file, for the message
      * @return the SHA-256 of the whole file, hexadecimal
      */
-    String finish(String what) {
+    public String finish(String what) {
         if (!PageIndex.isBeginning(first)
                 && COMPRESSED.stream().anyMatch(HexFormat.of().formatHex(first)::startsWith)) {
             throw new SnapshotException(

@@ -40,6 +40,10 @@ public final class SnapshotException extends RuntimeException {
         AnotherCluster,
         /** The snapshot is one of a newer etcd, or was stored by a newer operator. */
         NewerVersion,
+        /** The keys cannot be read, or none of them opens an encrypted file. */
+        KeyMissing,
+        /** The time or the revision to restore is in no period that can be restored. */
+        TargetUnavailable,
         /** The time for the command is over. */
         Timeout,
         /** The process was told to end. */

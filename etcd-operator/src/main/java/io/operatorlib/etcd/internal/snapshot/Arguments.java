@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.common.collect.Sets;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.StoreOptions;
@@ -15,12 +16,16 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** The arguments of the command {@code snapshot}, as {@code --name value} or {@code --name=value}. */
-record Arguments(String command, Map<String, String> options, Map<String, String> environment) {
+public record Arguments(String command, Map<String, String> options, Map<String, String> environment) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
     private static final Set<String> SWITCHES = Set.of(
+            "--extra",
             "--s3-path-style",
             "--workload-identity",
             "--without-manifest",
@@ -41,82 +46,85 @@ record Arguments(String command, Map<String, String> options, Map<String, String
             "--s3-kms-key-id",
             "--timeout");
 
+    private static final Set<String> SAVE = Set.of(
+            "--cluster",
+            "--cluster-uid",
+            "--endpoints",
+            "--members",
+            "--target",
+            "--keep",
+            "--max-age-days",
+            "--spare",
+            "--owner",
+            "--resource",
+            "--keys",
+            "--compression");
+
+    private static final Set<String> READ =
+            Set.of("--from", "--into", "--cluster", "--max-version", "--or-file", "--own", "--owner", "--keys");
+
     private static final Map<String, Set<String>> OPTIONS = Map.of(
-            "save",
-            Set.of(
-                    "--cluster",
-                    "--cluster-uid",
-                    "--endpoints",
-                    "--members",
-                    "--target",
-                    "--keep",
-                    "--max-age-days",
-                    "--spare",
-                    "--owner",
-                    "--resource"),
-            "fetch",
-            Set.of(
-                    "--from",
-                    "--into",
-                    "--cluster",
-                    "--max-version",
-                    "--without-manifest",
-                    "--or-file",
-                    "--or-empty",
-                    "--own",
-                    "--owner",
-                    "--require-marker",
-                    "--endpoints"),
-            "inspect",
-            Set.of("--from"),
-            "list",
-            Set.of("--target", "--cluster"));
+            "save", Sets.union(SAVE, Set.of("--extra")),
+            "follow", Sets.union(SAVE, Set.of("--port")),
+            "fetch", Sets.union(READ, Set.of("--without-manifest", "--or-empty", "--require-marker", "--endpoints")),
+            "replay", Sets.union(READ, Set.of("--to")),
+            "inspect", Set.of("--from"),
+            "list", Set.of("--target", "--cluster", "--keys"));
 
     private static final Pattern CLUSTER = Pattern.compile("[a-z0-9][a-z0-9.-]*/[a-z0-9][a-z0-9.-]*");
 
-    static Arguments parse(List<String> arguments, Map<String, String> environment) {
+    public static Arguments parse(List<String> arguments, Map<String, String> environment) {
         var known = arguments.isEmpty() ? null : OPTIONS.get(arguments.get(0));
         if (known == null) {
-            throw usage("write snapshot save, snapshot fetch or snapshot list");
+            throw usage("write snapshot save, fetch, list, follow or replay");
         }
-        var options = new HashMap<String, String>();
-        var rest = arguments.subList(1, arguments.size()).iterator();
-        while (rest.hasNext()) {
-            var parts = rest.next().split("=", 2);
-            String name = parts[0];
-            if (!known.contains(name) && !STORE.contains(name)) {
-                throw usage("snapshot " + arguments.get(0) + " has no option " + name);
-            }
-            if (parts.length == 2) {
-                options.put(name, parts[1]);
-            } else if (SWITCHES.contains(name)) {
-                options.put(name, "true");
-            } else if (rest.hasNext()) {
-                options.put(name, rest.next());
-            } else {
-                throw usage(name + " has no value");
-            }
+        var spec = CommandSpec.create();
+        spec.parser().expandAtFiles(false).overwrittenOptionsAllowed(true).unmatchedArgumentsAllowed(true);
+        for (String name : Sets.union(known, STORE)) {
+            var option = OptionSpec.builder(name).type(String.class);
+            spec.addOption((SWITCHES.contains(name) ? option.type(boolean.class) : option).build());
         }
-        return new Arguments(arguments.get(0), Map.copyOf(options), environment);
+        try {
+            var parsed =
+                    new CommandLine(spec).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+            if (!parsed.unmatched().isEmpty()) {
+                throw usage("snapshot " + arguments.get(0) + " has no option "
+                        + parsed.unmatched().get(0).split("=", 2)[0]);
+            }
+            var options = new HashMap<String, String>();
+            parsed.matchedOptions()
+                    .forEach(option -> options.put(
+                            option.longestName(), option.<Object>getValue().toString()));
+            return new Arguments(arguments.get(0), Map.copyOf(options), environment);
+        } catch (CommandLine.ParameterException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
     }
 
-    static SnapshotException usage(String message) {
+    /** These arguments with another value of an option. An empty one removes it. */
+    public Arguments with(String name, String value) {
+        var changed = new HashMap<>(options);
+        changed.put(name, value);
+        return new Arguments(command, Map.copyOf(changed), environment);
+    }
+
+    public static SnapshotException usage(String message) {
         return new SnapshotException(Reason.BadArgument, message);
     }
 
-    Optional<String> find(String name) {
+    public Optional<String> find(String name) {
         return Optional.ofNullable(options.get(name)).filter(value -> !value.isBlank());
     }
 
-    String get(String name) {
+    public String get(String name) {
         return find(name).orElseThrow(() -> usage("snapshot " + command + " needs " + name));
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return find(name).filter(value -> value.equals("true")).isPresent();
     }
 
-    String cluster() {
+    public String cluster() {
         String cluster = get("--cluster");
         if (!CLUSTER.matcher(cluster).matches()) {
             throw usage("--cluster is NAMESPACE/NAME, not \"" + cluster + "\"");
@@ -124,11 +132,11 @@ record Arguments(String command, Map<String, String> options, Map<String, String
         return cluster;
     }
 
-    Target target(String name) {
+    public Target target(String name) {
         return Target.parse(get(name));
     }
 
-    OptionalInt number(String name) {
+    public OptionalInt number(String name) {
         return find(name)
                 .map(value -> {
                     try {
@@ -144,17 +152,17 @@ record Arguments(String command, Map<String, String> options, Map<String, String
                 .orElse(OptionalInt.empty());
     }
 
-    Duration timeout() {
+    public Duration timeout() {
         var seconds = number("--timeout");
         return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsInt()) : DEFAULT_TIMEOUT;
     }
 
     /** The values of an option that has commas between them; none if it is missing. */
-    List<String> list(String name) {
+    public List<String> list(String name) {
         return find(name).map(values -> List.of(values.split(","))).orElse(List.of());
     }
 
-    List<URI> endpoints() {
+    public List<URI> endpoints() {
         // the members first: a Service may lead to another one each time
         return Stream.concat(
                         list("--members").stream(), Stream.of(get("--endpoints").split(",")))
@@ -162,7 +170,7 @@ record Arguments(String command, Map<String, String> options, Map<String, String
                 .toList();
     }
 
-    StoreOptions store(Progress progress) {
+    public StoreOptions store(Progress progress) {
         var kmsKeyId = find("--s3-kms-key-id");
         return new StoreOptions(
                 Stream.of("--store-endpoint", "--s3-endpoint")

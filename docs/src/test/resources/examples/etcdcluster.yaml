@@ -172,3 +172,39 @@ spec:
   restoreFrom:
     serviceAccountName: backups
     store: {type: GCS, path: backups/etcd, workloadIdentity: true, ca: {secret: company-ca}}
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdCluster
+metadata:
+  name: to-time
+spec:
+  size: 3
+  version: 3.6.16
+  restoreFrom:
+    store: {type: S3, path: backups/etcd, secret: s3-credentials}
+    encryption: {secret: backup-keys}
+    to: {time: "2030-12-24T14:07:30Z"}
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdCluster
+metadata:
+  name: to-revision
+spec:
+  size: 3
+  version: 3.6.16
+  restoreFrom:
+    store: {type: S3, path: backups/etcd, secret: s3-credentials}
+    encryption: {secret: backup-keys}
+    to: {revision: 48213}
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdCluster
+metadata:
+  name: to-latest
+spec:
+  size: 3
+  version: 3.6.16
+  restoreFrom:
+    store: {type: S3, path: backups/etcd, secret: s3-credentials}
+    encryption: {secret: backup-keys}
+    to: {latest: true}

@@ -92,3 +92,36 @@ spec:
   cluster: db
   clusterId: "8e9e05c52164694d"
   bestVolume: true
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdRestore
+metadata:
+  name: to-time
+spec:
+  cluster: db
+  clusterId: "8e9e05c52164694d"
+  backup: nightly
+  encryption: {secret: backup-keys}
+  to: {time: "2030-12-24T14:07:30Z"}
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdRestore
+metadata:
+  name: to-revision
+spec:
+  cluster: db
+  clusterId: "8e9e05c52164694d"
+  backup: nightly
+  encryption: {secret: backup-keys}
+  to: {revision: 48213}
+---
+apiVersion: etcd.database.coreos.com/v1
+kind: EtcdRestore
+metadata:
+  name: to-latest
+spec:
+  cluster: db
+  clusterId: "8e9e05c52164694d"
+  backup: nightly
+  encryption: {secret: backup-keys}
+  to: {latest: true}

@@ -92,6 +92,8 @@ spec:
     serviceAccountName: restore
     optional: false
     requireMarker: false
+    encryption: {secret: backup-keys}
+    to: {time: "2030-12-24T14:07:30Z", revision: 7, latest: false}
     pod:
       labels: {team: storage}
       annotations: {note: kept}

@@ -56,7 +56,9 @@ final class NamedBackup {
                                         : own.serviceAccountName(),
                                 null,
                                 own.pod() == null ? adapt(backup.spec().ownPod()) : own.pod(),
-                                null));
+                                null,
+                                own.encryption() == null ? backup.spec().encryption() : own.encryption(),
+                                own.to()));
     }
 
     /** Why the EtcdBackup cannot be used; empty if it can, or if the spec names none. */

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -161,12 +160,7 @@ final class Replacement {
         }
         var request = target.request(restoration);
         if (request.isPresent()) {
-            plan = request.get()
-                    .finished(
-                            plan,
-                            Objects.requireNonNull(restoration.source()),
-                            undo.map(Undo::advice).orElse(null),
-                            successor);
+            plan = request.get().finished(plan, restoration, successor);
         }
         return plan.patch(target.map(), restoration.finish(target.map()));
     }

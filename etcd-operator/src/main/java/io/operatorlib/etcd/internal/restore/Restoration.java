@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param decision see {@link RestoreSpec#decision}; null if an earlier release began the restore
  * @param undo the way back; null until the members are replaced, and if there is none
  * @param origin the source that the operator has chosen for an undo or a recovery, for people; null for other restores
+ * @param reached null until the members are replaced, and without {@code spec.to}
  */
 public record Restoration(
         String request,
@@ -54,7 +55,8 @@ public record Restoration(
         @Nullable String source,
         @Nullable String decision,
         @Nullable Undo undo,
-        @Nullable String origin) {
+        @Nullable String origin,
+        RestoreStatus.@Nullable Reached reached) {
     public static final String ANNOTATION = ExcludedMembers.ANNOTATION;
 
     /** UIDs and decisions of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
@@ -145,7 +147,8 @@ public record Restoration(
                 what,
                 decision,
                 back,
-                origin);
+                origin,
+                findReached(pod).orElse(null));
         var annotations = new LinkedHashMap<String, Object>();
         annotations.put(ANNOTATION, GSON.toJson(after));
         annotations.put(BootstrapRecord.RESTORED_DATA, GSON.toJson(data));
@@ -158,6 +161,14 @@ public record Restoration(
         annotations.put(BootstrapRecord.CLUSTER_VERSION, null);
         annotations.put(BootstrapRecord.REFUSED, null);
         return Map.of("metadata", Map.of("annotations", annotations));
+    }
+
+    private Optional<RestoreStatus.Reached> findReached(PodView pod) {
+        return new RestoreAttempt(pod)
+                .fetched()
+                .filter(any -> SeedRestore.parse(how).source().to() != null)
+                .map(result ->
+                        new RestoreStatus.Reached(result.revision(), result.restoredTo(), result.provenRevision()));
     }
 
     /** The database has the same path on the volume of each member, so the claim is named instead. */

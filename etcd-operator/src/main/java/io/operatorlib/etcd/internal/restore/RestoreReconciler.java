@@ -62,8 +62,7 @@ final class RestoreReconciler {
                                             + " before all members had joined")))
                     .orElseGet(() -> restored(done.get(), undo));
         }
-        var current = progress.flatMap(Progress::current)
-                .filter(found -> found.restoreUid().equals(seen.meta().uid()));
+        var current = findCurrent();
         if (current.filter(Restoration::isReplaced).isPresent()) {
             var undo = Optional.ofNullable(current.get().undo()).map(Undo::advice);
             return Plan.of(status(Objects.requireNonNull(current.get().source()), undo))
@@ -153,6 +152,11 @@ final class RestoreReconciler {
                                         .map(why -> " (" + why + ")")
                                         .orElse("")
                                 + ENDED);
+    }
+
+    private Optional<Restoration> findCurrent() {
+        return progress.flatMap(Progress::current)
+                .filter(found -> found.restoreUid().equals(seen.meta().uid()));
     }
 
     private static String since(RestoreRequest asked) {
@@ -267,16 +271,24 @@ final class RestoreReconciler {
     }
 
     private RestoreStatus status(String source, Optional<String> undo) {
+        var reached = request.flatMap(RestoreRequest::reached)
+                .or(() -> findCurrent().map(Restoration::reached))
+                .or(() -> seen.status().map(RestoreStatus::restoredTo));
+        if (reached.isPresent()) {
+            return new RestoreStatus(
+                    source, "writes after revision " + reached.get().revision(), undo.orElse(null), reached.get());
+        }
         if (seen.spec().undo() != null) {
             return new RestoreStatus(
-                    source, "writes since the EtcdRestore " + seen.spec().undo(), undo.orElse(null));
+                    source, "writes since the EtcdRestore " + seen.spec().undo(), undo.orElse(null), null);
         }
         return new RestoreStatus(
                 source,
                 seen.spec().member() == null && !seen.spec().isFromBestVolume()
                         ? "writes after the snapshot"
                         : "writes that the member did not have, which may be the last ones before the quorum was lost",
-                undo.orElse(null));
+                undo.orElse(null),
+                null);
     }
 
     private static Plan<RestoreStatus> waiting(String reason, String message) {

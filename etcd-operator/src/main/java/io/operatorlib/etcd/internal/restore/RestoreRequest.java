@@ -62,6 +62,9 @@ public record RestoreRequest(
     /** On a request that has been carried out: how to go back. */
     private static final String UNDO = EtcdCluster.GROUP + "/undo";
 
+    /** On a request with a target that has been carried out: the restored state, in JSON. */
+    private static final String REACHED = EtcdCluster.GROUP + "/restored-to";
+
     /** On a request that has ended without a change of the cluster: the reason and the message, in JSON. */
     private static final String REFUSAL = EtcdCluster.GROUP + "/refusal";
 
@@ -93,6 +96,12 @@ public record RestoreRequest(
     private static final String DECLARED = "declared";
     private static final String SOURCE = "source";
 
+    /**
+     * Has the cluster's UID in a request with a target or with keys. Earlier releases would restore only the snapshot, or store one
+     * in plain text. They find no UID of any cluster in {@link #CLUSTER_UID}, so they neither carry the request out nor replace it.
+     */
+    private static final String CLUSTER_UID_V2 = "cluster-uid-v2";
+
     private static final RestoreSpec EMPTY = GSON.fromJson("{}", RestoreSpec.class);
 
     static RestoreRequest of(V1ConfigMap map) {
@@ -107,7 +116,7 @@ public record RestoreRequest(
                 text(data.get(RESTORE)),
                 text(data.get(RESTORE_UID)),
                 text(data.get(CLUSTER)),
-                text(data.get(CLUSTER_UID)),
+                text(data.getOrDefault(CLUSTER_UID_V2, data.get(CLUSTER_UID))),
                 Objects.requireNonNullElse(GSON.fromJson(data.get(SPEC), RestoreSpec.class), EMPTY),
                 data.containsKey(DECLARED)
                         ? Instant.parse(data.get(DECLARED))
@@ -130,7 +139,13 @@ public record RestoreRequest(
         data.put(DECLARED, declaredAt.toString());
         data.put(CLUSTER_UID, clusterUid);
         data.put(SPEC, GSON.toJson(seen.spec()));
-        NamedBackup.findSource(seen).ifPresent(source -> data.put(SOURCE, GSON.toJson(source)));
+        var ofBackup = NamedBackup.findSource(seen);
+        ofBackup.ifPresent(found -> data.put(SOURCE, GSON.toJson(found)));
+        var source = ofBackup.orElseGet(seen.spec()::source);
+        if (source.to() != null || source.encryption() != null) {
+            data.put(CLUSTER_UID, "see " + CLUSTER_UID_V2);
+            data.put(CLUSTER_UID_V2, clusterUid);
+        }
         return new V1ConfigMap()
                 .metadata(seen.ownedMeta(name(seen.meta().name())).labels(Map.of(Labels.APP, APP)))
                 .immutable(true)
@@ -163,6 +178,11 @@ public record RestoreRequest(
 
     Optional<String> undo() {
         return Optional.ofNullable(annotations.get(UNDO));
+    }
+
+    Optional<RestoreStatus.Reached> reached() {
+        return Optional.ofNullable(annotations.get(REACHED))
+                .map(json -> GSON.fromJson(json, RestoreStatus.Reached.class));
     }
 
     /** Why it has ended without a change of the cluster; empty if it has not. */
@@ -215,9 +235,10 @@ public record RestoreRequest(
     }
 
     /** Records that the cluster has got the data. */
-    <S> Plan<S> finished(Plan<S> plan, String source, @Nullable String undo, @Nullable String successor) {
-        var ended = new TreeMap<>(Map.of(OUTCOME, source));
-        Optional.ofNullable(undo).ifPresent(advice -> ended.put(UNDO, advice));
+    <S> Plan<S> finished(Plan<S> plan, Restoration restoration, @Nullable String successor) {
+        var ended = new TreeMap<>(Map.of(OUTCOME, Objects.requireNonNull(restoration.source())));
+        Optional.ofNullable(restoration.undo()).ifPresent(undo -> ended.put(UNDO, undo.advice()));
+        Optional.ofNullable(restoration.reached()).ifPresent(reached -> ended.put(REACHED, GSON.toJson(reached)));
         Optional.ofNullable(successor).ifPresent(name -> ended.put(SUPERSEDED, name));
         return plan.patch(named(), Map.of("metadata", Map.of("annotations", ended)));
     }

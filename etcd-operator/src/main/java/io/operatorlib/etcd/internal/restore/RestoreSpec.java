@@ -9,7 +9,9 @@ import io.operatorlib.crd.Rule;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.spec.EmptyValues;
+import io.operatorlib.etcd.internal.cluster.spec.RestorePoint;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotPod;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
@@ -100,7 +102,14 @@ public record RestoreSpec(
                 "Whether to recover from quorum loss with the member's volume that has the highest revision. Set this"
                         + " instead of another source. Default: false.")
         @Nullable
-        Boolean bestVolume) {
+        Boolean bestVolume,
+
+        @Description(
+                "The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: those of backup, or of the restore that is undone.")
+        @Nullable
+        SnapshotEncryption encryption,
+
+        @Description(RestorePoint.DESCRIPTION) @Nullable RestorePoint to) {
 
     /** The kind with this spec. */
     public static final Kind<RestoreSpec, RestoreStatus> KIND =
@@ -126,7 +135,8 @@ public record RestoreSpec(
 
     /** The place of the snapshot, as a new cluster names it. */
     public RestoreSource source() {
-        return new RestoreSource(store, volume, snapshotOf, snapshot, file, serviceAccountName, null, pod, null);
+        return new RestoreSource(
+                store, volume, snapshotOf, snapshot, file, serviceAccountName, null, pod, null, encryption, to);
     }
 
     /** Tells whether it may replace the data of the etcd cluster with this ID. */
@@ -167,7 +177,9 @@ public record RestoreSpec(
                         undo,
                         backup,
                         null,
-                        bestVolume)
+                        bestVolume,
+                        encryption,
+                        to)
                 .decision(name);
     }
 
@@ -176,6 +188,19 @@ public record RestoreSpec(
         if (cluster == null || cluster.isBlank()) {
             return Optional.of("spec.cluster is missing: set it to the name of the EtcdCluster");
         }
+        boolean recovers = member != null || isFromBestVolume();
+        if (to != null && (recovers || undo != null)) {
+            return Optional.of("spec.to is a state of a continuous backup: remove it, or member, bestVolume and undo");
+        }
+        if (encryption != null && recovers) {
+            return Optional.of("spec.encryption is for stored snapshots: remove it, or member and bestVolume");
+        }
+        return source().targetProblem("spec.")
+                .or(() -> Optional.ofNullable(encryption).flatMap(keys -> keys.problem("spec.")))
+                .or(this::sourceProblem);
+    }
+
+    private Optional<String> sourceProblem() {
         if (isFromBestVolume()) {
             return Stream.of(backup, store, volume, member, undo, snapshotOf, snapshot, file)
                             .anyMatch(Objects::nonNull)

@@ -13,6 +13,22 @@ public record RestoreStatus(
         String missing,
 
         @Description("Instructions for undoing the restore, if the replaced data was kept.") @Nullable
-        String undo) {
-    public static final RestoreStatus NONE = new RestoreStatus(null, null, null);
+        String undo,
+
+        @Description("The state that a restore with spec.to has reached.") @Nullable
+        Reached restoredTo) {
+    public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null);
+
+    /** The end of a replay. It is also stored in the records of a restore. */
+    public record Reached(
+            @Description("The last restored revision, as the cluster that was backed up counted it.") @Nullable
+            Long revision,
+
+            @Description("When the cluster had this state, by the clock of the uploader.") @Nullable
+            String time,
+
+            @Description(
+                    "The highest revision at which the data matched a hash from the running cluster. Absent if none was compared.")
+            @Nullable
+            Long provenRevision) {}
 }

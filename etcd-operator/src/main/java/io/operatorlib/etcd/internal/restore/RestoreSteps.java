@@ -209,7 +209,8 @@ public final class RestoreSteps {
                 null,
                 request.decision(),
                 null,
-                origin);
+                origin,
+                null);
     }
 
     /** The members of which a snapshot is stored before they are replaced: those that serve, and have no volumes. */

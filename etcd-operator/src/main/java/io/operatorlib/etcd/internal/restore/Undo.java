@@ -131,10 +131,14 @@ public record Undo(
 
     /** Where a restore stores its snapshot. A volume that the operator has chosen is in no spec, so it is named. */
     private static String describePlace(Restoration restoration) {
-        var volume = SeedRestore.parse(restoration.how()).source().volume();
-        return restoration.origin() != null && volume != null && volume.path() == null
+        var source = SeedRestore.parse(restoration.how()).source();
+        var volume = source.volume();
+        String place = restoration.origin() != null && volume != null && volume.path() == null
                 ? "volume: {claimName: " + volume.claimName() + "}"
                 : "the same store or volume";
+        return source.encryption() == null
+                ? place
+                : place + ", encryption: {secret: " + source.encryption().secret() + "}";
     }
 
     /** The way back through the snapshot that a pod has stored; empty if it has stored none. */

@@ -184,15 +184,21 @@ final class UndoChoice implements SourceChoice {
     private Optional<RestoreSource> snapshot() {
         var undone = named(target, request.spec().undo());
         // an undo stores its snapshot in the place of the restore that it undoes
-        var place = Stream.iterate(
+        var chain = Stream.iterate(
                         undone,
                         Optional::isPresent,
                         last -> last.flatMap(any -> named(target, any.spec().undo())))
                 .limit(target.requests().size())
                 .flatMap(Optional::stream)
+                .toList();
+        var place = chain.stream()
                 .filter(any -> any.spec().undo() == null)
                 .map(RestoreRequest::source)
                 .findFirst();
+        var encryption = Stream.concat(Stream.of(request), chain.stream())
+                .flatMap(any -> Stream.ofNullable(any.source().encryption()))
+                .findFirst()
+                .orElse(null);
         var own = request.spec();
         var chosen = undone.flatMap(RestoreRequest::undo).flatMap(Undo::claimIn);
         return undone.flatMap(RestoreRequest::undo)
@@ -206,6 +212,8 @@ final class UndoChoice implements SourceChoice {
                         own.serviceAccountName() == null ? spec.serviceAccountName() : own.serviceAccountName(),
                         null,
                         own.pod() == null ? spec.pod() : own.pod(),
+                        null,
+                        encryption,
                         null)));
     }
 }

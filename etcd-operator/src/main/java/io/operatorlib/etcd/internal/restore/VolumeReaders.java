@@ -90,6 +90,8 @@ record VolumeReaders(RestoreTarget target, RestoreRequest request, UnaryOperator
                 spec.serviceAccountName(),
                 null,
                 spec.pod(),
+                null,
+                spec.encryption(),
                 null);
     }
 }

@@ -99,9 +99,11 @@ record Choices(
 
     /** The nulls remove another source that the spec may have. */
     private String copy(String claim) {
-        String others = seen.spec().restoreFrom() == null
+        var source = seen.spec().restoreFrom();
+        String others = source == null
                 ? ""
-                : ",\"store\":null,\"snapshot\":null,\"cluster\":null,\"optional\":null";
+                : ",\"store\":null,\"snapshot\":null,\"cluster\":null,\"optional\":null"
+                        + (source.to() == null ? "" : ",\"to\":null");
         return kubectl("patch") + " --type=merge -p '{\"metadata\":{\"annotations\":{\"" + TakeBack.START_ANEW + "\":\""
                 + seen.meta().uid() + "\"}},\"spec\":{\"restoreFrom\":{\"volume\":{\"claimName\":\"" + claim
                 + "\"},\"file\":\"data/member/snap/db\"" + others + "}}}'";

@@ -83,6 +83,7 @@ final class RestoreReconcilerTest {
                         source,
                         null,
                         null,
+                        null,
                         null),
                 List.of()));
     }
@@ -117,6 +118,18 @@ final class RestoreReconcilerTest {
         assertThat(created.getImmutable()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"to: {latest: true}", "encryption: {secret: keys}"})
+    void earlierReleasesFindNoClusterInARequestThatTheyWouldMisread(String field) {
+        assertThat(requested())
+                .containsOnlyKeys("restore", "restore-uid", "cluster", "cluster-uid", "declared", "spec")
+                .containsEntry("spec", SPEC.replace('\'', '"'));
+        spec = parse("{" + field + "," + SPEC.substring(1));
+        assertThat(requested().get("cluster-uid")).isNotEmpty().isNotEqualTo("uid-of-cluster");
+        assertThat(RestoreRequest.of(new V1ConfigMap().data(requested())).clusterUid())
+                .isEqualTo("uid-of-cluster");
+    }
+
     @Test
     void theLongestNameGivesARequestThatKubernetesAccepts() {
         for (String end : List.of("a", ".a", "-a")) {
@@ -138,7 +151,7 @@ final class RestoreReconcilerTest {
     void aRestoreNamesTheOneThatItWaitsFor() {
         requests.add(request(null));
         var other = new Restoration(
-                "r", "stuck", "other", "db-new", "t", "{}", "{}", false, List.of(), null, null, null, null);
+                "r", "stuck", "other", "db-new", "t", "{}", "{}", false, List.of(), null, null, null, null, null);
         progress.add(new Progress("ns", "db", other, List.of()));
         assertThat(ready()).startsWith("False Pending").contains("EtcdRestore stuck", "delete");
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.model.snapshot;
 
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.DataDir;
 import io.operatorlib.etcd.model.EtcdFlags;
@@ -11,6 +12,7 @@ import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ public final class ModelSnapshots {
     private final List<Snapshot> stored = new ArrayList<>();
     private final List<Snapshot> replaced = new ArrayList<>();
     private final IdentityHashMap<DataDir, Snapshot> fetched = new IdentityHashMap<>();
+    private final Set<String> encrypted = new HashSet<>();
     private boolean available = true;
     private boolean verifies = true;
     private String nextRestoreFailure = "";
@@ -133,7 +136,14 @@ public final class ModelSnapshots {
 
         private int report(Snapshot snapshot, List<Snapshot> into) {
             into.add(snapshot);
+            if (command.contains("--target") && command.contains("--keys")) {
+                encrypted.add(snapshot.key());
+            }
             var result = new JsonObject();
+            if (command.contains("--to")) {
+                result.addProperty("restoredTo", scheduler.now().toString());
+                result.addProperty("provenRevision", snapshot.keys().size());
+            }
             result.addProperty("key", snapshot.key());
             result.addProperty("revision", snapshot.keys().size());
             result.addProperty("takenAt", scheduler.now().toString());
@@ -198,6 +208,18 @@ public final class ModelSnapshots {
                             .filter(any -> command.toString().contains(".before-restore/" + any.key()))
                             .findFirst())
                     .orElseGet(() -> stored.get(stored.size() - 1));
+            if (encrypted.contains(newest.key()) && !command.contains("--keys")) {
+                return fail("KeyMissing", "the snapshot is encrypted");
+            }
+            if (command.contains("--to")) {
+                // the model keeps no past states, so each time and revision is in a gap
+                if (!command.contains("latest")) {
+                    return fail("TargetUnavailable", "the target is in a gap");
+                }
+                newest = new Snapshot(
+                        newest.key(),
+                        model.agreed(Iterables.getLast(model.clusters())).keys());
+            }
             fetched.put(file, newest);
             return report(newest, new ArrayList<>());
         }

@@ -99,11 +99,22 @@ public record PodView(
                     : ProgramResult.NO_RESULT;
         }
 
+        private static String describeReplay(ProgramResult.Stored stored) {
+            if (stored.restoredTo() == null) {
+                return "";
+            }
+            return ", replayed to " + stored.restoredTo()
+                    + (stored.provenRevision() == null
+                            ? ", not proven"
+                            : ", proven up to revision " + stored.provenRevision());
+        }
+
         /** The snapshot that was fetched; empty if the termination message does not name it. */
         private Optional<String> snapshot() {
             return ProgramResult.read(result) instanceof ProgramResult.Stored stored
                     ? Optional.of(stored.key()
                             + (stored.revision() == null ? "" : ", revision " + stored.revision())
+                            + describeReplay(stored)
                             + (stored.warning() == null ? "" : " (" + stored.warning() + ")"))
                     : Optional.empty();
         }

@@ -55,7 +55,12 @@ public record RestoreSource(
         @Description("Whether optional also requires an object NAMESPACE/NAME/start-empty below the path, at most a day"
                 + " old. Then a mistyped path starts no empty cluster. Default: false, with a warning.")
         @Nullable
-        Boolean requireMarker) {
+        Boolean requireMarker,
+
+        @Description("The keys of an encrypted backup, as in the EtcdBackup.") @Nullable
+        SnapshotEncryption encryption,
+
+        @Description(RestorePoint.DESCRIPTION) @Nullable RestorePoint to) {
 
     public RestoreSource {
         store = EmptyValues.object(store);
@@ -77,6 +82,24 @@ public record RestoreSource(
     /** Tells whether any path without snapshots starts an empty cluster, also a mistyped one. */
     public boolean startsEmptyUnconfirmed() {
         return Boolean.TRUE.equals(optional) && !Boolean.TRUE.equals(requireMarker);
+    }
+
+    /**
+     * What is wrong with {@code to}; empty if nothing is.
+     *
+     * @param field the field that contains it, with a dot at its end
+     */
+    public Optional<String> targetProblem(String field) {
+        if (to == null) {
+            return Optional.empty();
+        }
+        if (file != null) {
+            return Optional.of(
+                    field + "to needs a snapshot that the operator has taken: remove it, or " + field + "file");
+        }
+        return Boolean.TRUE.equals(optional)
+                ? Optional.of(field + "to names data that must exist: remove it, or " + field + "optional")
+                : to.problem(field + "to");
     }
 
     /** The settings of the pod; none if the spec has none. */

@@ -85,13 +85,19 @@ public record RestoreAttempt(PodView pod) {
 
     /** The revision with which the member goes on: the planned one, unless the snapshot has a higher one. */
     public long revision(long planned) {
+        return fetched()
+                .map(ProgramResult.Stored::revision)
+                .map(snapshot -> Revisions.ofSnapshot(snapshot, planned))
+                .orElse(planned);
+    }
+
+    /** What the pod has fetched; empty if it has not reported that. */
+    public Optional<ProgramResult.Stored> fetched() {
         return pod.restoreSteps().stream()
                 .filter(step -> step.name().equals(InitialData.FETCH))
                 .flatMap(step -> ProgramResult.read(step.result()) instanceof ProgramResult.Stored stored
-                        ? Stream.ofNullable(stored.revision())
-                        : Stream.<Long>empty())
-                .findFirst()
-                .map(snapshot -> Revisions.ofSnapshot(snapshot, planned))
-                .orElse(planned);
+                        ? Stream.of(stored)
+                        : Stream.<ProgramResult.Stored>empty())
+                .findFirst();
     }
 }

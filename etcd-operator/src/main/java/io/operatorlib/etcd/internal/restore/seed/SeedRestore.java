@@ -74,7 +74,8 @@ public record SeedRestore(
         if (Boolean.TRUE.equals(source.optional()) && (source.snapshot() != null || source.file() != null)) {
             return Optional.of("spec.restoreFrom.optional is for the newest snapshot: remove it, or snapshot and file");
         }
-        return problem("spec.restoreFrom.", source)
+        return source.targetProblem("spec.restoreFrom.")
+                .or(() -> problem("spec.restoreFrom.", source))
                 .or(() -> podProblem("spec.restoreFrom.", source))
                 .or(() -> RestoreSource.versionProblem(version));
     }
@@ -85,7 +86,7 @@ public record SeedRestore(
      * @param field the field that contains the store and the volume, with a dot at its end
      */
     public static Optional<String> problem(String field, RestoreSource source) {
-        return new SnapshotAccess(source.store(), source.volume(), null).problem(field);
+        return new SnapshotAccess(source.store(), source.volume(), source.encryption()).problem(field);
     }
 
     /** What is wrong with the settings of the pod; empty if nothing is. */
@@ -104,7 +105,7 @@ public record SeedRestore(
     }
 
     public SnapshotAccess access() {
-        var access = new SnapshotAccess(source.store(), source.volume(), null);
+        var access = new SnapshotAccess(source.store(), source.volume(), source.encryption());
         return revision == null ? access.forEarlierRelease() : access;
     }
 
@@ -216,7 +217,9 @@ public record SeedRestore(
             arguments.addAll(List.of("--from", access.url() + object, "--cluster", from));
             EtcdRelease.parse(version)
                     .ifPresent(release -> arguments.addAll(List.of("--max-version", "3." + release.minor())));
-            if (source.snapshot() == null) {
+            if (source.to() != null) {
+                arguments.addAll(List.of("--to", source.to().argument()));
+            } else if (source.snapshot() == null) {
                 arguments.add("--or-file"); // the path of the CoreOS operator's manifests is that of a snapshot
             }
             if (Boolean.TRUE.equals(source.optional())) {

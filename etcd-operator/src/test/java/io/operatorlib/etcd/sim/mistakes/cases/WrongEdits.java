@@ -248,6 +248,10 @@ public final class WrongEdits {
                       region: other, workloadIdentity: false, ca: {configMap: tuning, secret: '', key: percent},
                       proxy: 'http://proxy.invalid:3128', noProxy: other, serverSideEncryption: 'aws:kms', kmsKeyId: other}""", "")
                         .namedBy("(?i)snapshot"),
+                ofCluster("seed-target", Fate.NOT_RESTORED, "restoreFrom: {%s}", """
+                    volume: {claimName: backups}, encryption: {secret: keys},
+                    to: {time: '2030-12-24T14:07:30Z', revision: 7, latest: true}""", "")
+                        .namedBy("restoreFrom.to"),
                 ofCluster("seed-volume", Fate.NOT_RESTORED, "restoreFrom: {%s}", """
                     volume: {claimName: bakcups, path: other}, file: other,
                     pod: {labels: {team: other}, annotations: {team: other}, imagePullSecrets: [{name: other}], ids: Platform,

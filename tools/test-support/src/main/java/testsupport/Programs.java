@@ -3,9 +3,6 @@ package testsupport;
 import static testsupport.Prerequisites.require;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,25 +120,9 @@ public final class Programs {
 
     /** Synchronized, because two scripts must not fill the same cache at once. */
     private static synchronized Found run(List<String> command) {
-        try {
-            Path errors = Files.createTempFile("program", ".log");
-            try {
-                Process script = new ProcessBuilder(command)
-                        .redirectError(errors.toFile())
-                        .start();
-                script.getOutputStream().close();
-                String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                List<Path> paths =
-                        script.waitFor() == 0 ? output.lines().map(Path::of).toList() : List.of();
-                return new Found(paths, Files.readString(errors).strip());
-            } finally {
-                Files.delete(errors);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for " + command, e);
-        }
+        var script = Command.of(command).input("").separateErrors().run();
+        List<Path> paths =
+                script.exitCode() == 0 ? script.output().lines().map(Path::of).toList() : List.of();
+        return new Found(paths, script.errors().strip());
     }
 }

@@ -13,7 +13,6 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -36,7 +35,7 @@ public final class StoreEmulator implements AutoCloseable {
     private static final int GOOGLE_PORT = 4443;
     private static final Duration START = Duration.ofMinutes(2);
 
-    private final Process process;
+    private final ChildProcess process;
     private final String url;
 
     /**
@@ -56,29 +55,17 @@ public final class StoreEmulator implements AutoCloseable {
         }
     }
 
-    private StoreEmulator(Process process, String url) {
+    private StoreEmulator(ChildProcess process, String url) {
         this.process = process;
         this.url = url;
     }
 
     /** Starts Azurite. It takes the account key, and {@link #azureToken}. */
     public static StoreEmulator azure(Path folder, Tls tls) throws IOException, InterruptedException {
-        var command = new ProcessBuilder(
-                Programs.azureServer().toString(),
-                "--blobHost",
-                HOST,
-                "--blobPort",
-                String.valueOf(AZURE_PORT),
-                "--cert",
-                "tls.crt",
-                "--key",
-                "tls.key",
-                "--oauth",
-                "basic",
-                "--inMemoryPersistence",
-                "--disableTelemetry",
-                "--silent");
-        command.environment().put("AZURITE_ACCOUNTS", AZURE_ACCOUNT + ":" + AZURE_KEY);
+        var command = Command.of(Programs.azureServer(), "--blobHost", HOST, "--blobPort", AZURE_PORT)
+                .with("--cert", "tls.crt", "--key", "tls.key", "--oauth", "basic")
+                .with("--inMemoryPersistence", "--disableTelemetry", "--silent")
+                .env("AZURITE_ACCOUNTS", AZURE_ACCOUNT + ":" + AZURE_KEY);
         String url = "https://" + HOST + ":" + AZURE_PORT;
         var create = HttpRequest.newBuilder(URI.create(url + "/" + AZURE_ACCOUNT + "/" + BUCKET + "?restype=container"))
                 .header("Authorization", "Bearer " + azureToken())
@@ -103,13 +90,8 @@ public final class StoreEmulator implements AutoCloseable {
 
     /** Starts fake-gcs-server. It checks no credentials. */
     public static StoreEmulator google(Path folder, Tls tls) throws IOException, InterruptedException {
-        var command = new ProcessBuilder(
-                Programs.gcsServer().toString(),
-                "-host=" + HOST,
-                "-port=" + GOOGLE_PORT,
-                "-backend=memory",
-                "-cert-location=tls.crt",
-                "-private-key-location=tls.key");
+        var command = Command.of(Programs.gcsServer(), "-host=" + HOST, "-port=" + GOOGLE_PORT, "-backend=memory")
+                .with("-cert-location=tls.crt", "-private-key-location=tls.key");
         String url = "https://" + HOST + ":" + GOOGLE_PORT;
         var create = HttpRequest.newBuilder(URI.create(url + "/storage/v1/b"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"" + BUCKET + "\"}"));
@@ -132,24 +114,19 @@ public final class StoreEmulator implements AutoCloseable {
         }
     }
 
-    private static StoreEmulator start(
-            ProcessBuilder command, Path folder, Tls tls, String url, HttpRequest.Builder create)
+    private static StoreEmulator start(Command command, Path folder, Tls tls, String url, HttpRequest.Builder create)
             throws IOException, InterruptedException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("tls.crt"), tls.certificate());
         Files.writeString(folder.resolve("tls.key"), tls.key());
-        var log = folder.resolve("log");
-        var process = command.directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        var process = command.in(folder).log(folder.resolve("log")).start();
         var client = HttpClient.newBuilder()
                 .sslContext(tls.client())
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         var end = Instant.now().plus(START);
         String last = "";
-        while (!process.waitFor(50, TimeUnit.MILLISECONDS) && Instant.now().isBefore(end)) {
+        while (!process.endsWithin(Duration.ofMillis(50)) && Instant.now().isBefore(end)) {
             try {
                 var answer = client.send(create.timeout(START).build(), HttpResponse.BodyHandlers.ofString());
                 if (answer.statusCode() / 100 == 2) {
@@ -161,8 +138,8 @@ public final class StoreEmulator implements AutoCloseable {
                 last = e.toString(); // it does not listen yet
             }
         }
-        process.destroyForcibly();
-        throw new IOException(url + " has created no bucket: " + last + "\n" + Files.readString(log));
+        process.close();
+        throw new IOException(url + " has created no bucket: " + last + "\n" + process.output());
     }
 
     /** Scheme, host and port. */
@@ -172,6 +149,6 @@ public final class StoreEmulator implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -9,6 +9,7 @@ import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.ChildProcess;
 import testsupport.Loopback;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /**
  * Pitfalls of jetcd with real etcd: endpoints that are dead or never answer. {@code EtcdContract} covers quorum reads, leadership
@@ -41,7 +44,7 @@ final class JetcdEtcdTrapsIT {
     private static final long CLUSTER = MemberIds.cluster(List.of(MemberIds.member(LIVE.peerUrl(), "traps")));
 
     private final JetcdEtcd etcd = new JetcdEtcd();
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
 
     private final Path folder;
 
@@ -50,11 +53,9 @@ final class JetcdEtcdTrapsIT {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void end() {
         etcd.close();
-        for (Process process : processes) {
-            process.destroyForcibly().waitFor();
-        }
+        processes.forEach(ChildProcess::close);
     }
 
     @Test
@@ -73,7 +74,7 @@ final class JetcdEtcdTrapsIT {
     void trap2ARestartedMemberIsSeenWithoutABackOffDelay() throws Exception {
         start();
         awaitServing();
-        processes.get(0).destroyForcibly().waitFor();
+        processes.get(0).close();
         for (int i = 0; i < 20; i++) {
             assertThat(catchThrowableOfType(EtcdException.class, this::observe).reason())
                     .isEqualTo(EtcdException.Reason.NO_QUORUM);
@@ -186,7 +187,7 @@ final class JetcdEtcdTrapsIT {
         long cluster = MemberIds.cluster(
                 List.of(MemberIds.member(LIVE.peerUrl(), "traps"), MemberIds.member(DEAD.peerUrl(), "traps")));
         awaitServing(cluster);
-        processes.get(1).destroyForcibly().waitFor();
+        processes.get(1).close();
         var error = catchThrowableOfType(EtcdException.class, () -> etcd.observe(cluster, List.of(LIVE)));
         assertThat(error.reason()).isEqualTo(EtcdException.Reason.NO_LEADER);
         assertThat(error).hasMessage(EtcdException.NO_LEADER);
@@ -238,24 +239,10 @@ final class JetcdEtcdTrapsIT {
         start("m1", LIVE, flags);
     }
 
-    private void start(String name, Etcd.Endpoint at, String... flags) throws IOException {
-        var command = new ArrayList<>(List.of(
-                Programs.etcd().resolve("etcd").toString(),
-                "--name=" + name,
-                "--data-dir=" + folder.resolve(name),
-                "--listen-peer-urls=" + at.peerUrl(),
-                "--initial-advertise-peer-urls=" + at.peerUrl(),
-                "--listen-client-urls=" + at.clientUrl(),
-                "--advertise-client-urls=" + at.clientUrl(),
-                "--initial-cluster=" + name + "=" + at.peerUrl(),
-                "--initial-cluster-token=traps",
-                "--heartbeat-interval=50",
-                "--election-timeout=500",
-                "--unsafe-no-fsync"));
-        command.addAll(List.of(flags));
-        processes.add(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+    private void start(String name, Etcd.Endpoint at, String... flags) {
+        String host = URI.create(at.peerUrl()).getHost();
+        processes.add(Servers.etcd(Programs.etcd().resolve("etcd"), name, host, folder.resolve(name))
+                .with("--initial-cluster-token=traps", flags)
                 .start());
     }
 }

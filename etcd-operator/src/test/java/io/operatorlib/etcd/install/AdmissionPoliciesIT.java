@@ -3,7 +3,6 @@ package io.operatorlib.etcd.install;
 import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.install.Manifests.Result;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.ChildProcess;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** The policies of the install manifest for settings, volumes and the CA, on a real kube-apiserver without an operator. */
 final class AdmissionPoliciesIT {
@@ -50,7 +51,7 @@ final class AdmissionPoliciesIT {
         }
     }
 
-    private static Result kubectl(String words, Object... more) throws Exception {
+    private static ChildProcess kubectl(String words, Object... more) throws Exception {
         return run(
                 Programs.kubernetes().resolve("kubectl"),
                 Stream.concat(Stream.of(words.split(" ", -1)), Stream.concat(Stream.of(more), Stream.of(at)))
@@ -174,21 +175,12 @@ final class AdmissionPoliciesIT {
         createWithSecrets("collected");
         createWithSecrets("ended");
         kubectl("-nended patch etcd/db --type=merge", RETAIN).successful();
-        Process controllers = new ProcessBuilder(
-                        Programs.kubernetes().resolve("kube-controller-manager").toString(),
-                        at,
-                        "--controllers=garbagecollector,namespace",
-                        "--leader-elect=false",
-                        "--secure-port=0")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("controllers.log").toFile())
+        var controllers = Servers.controllerManager(folder.resolve("kubeconfig"), "garbagecollector,namespace")
                 .start();
-        try {
+        try (controllers) {
             kubectl("-ncollected delete etcd/db").successful();
             kubectl("delete namespace ended --timeout=3m").successful();
             kubectl("-ncollected wait secret/db-ca --for=delete --timeout=3m").successful();
-        } finally {
-            controllers.destroyForcibly().waitFor();
         }
     }
 }

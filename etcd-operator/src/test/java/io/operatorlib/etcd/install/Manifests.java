@@ -1,36 +1,21 @@
 package io.operatorlib.etcd.install;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.Yaml;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /** Runs the programs that print or install manifests, and reads what they print. */
 final class Manifests {
     private Manifests() {}
 
-    record Result(int exitCode, String output) {
-        String successful() {
-            assertThat(exitCode).as(output).isZero();
-            return output;
-        }
-    }
-
-    static Result run(Path program, Object... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(program.toString()));
-        List.of(arguments).forEach(argument -> command.add(argument.toString()));
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("KUBECONFIG", "/dev/null"); // never the user's cluster
-        var process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Result(process.waitFor(), output);
+    static ChildProcess run(Path program, Object... arguments) {
+        return Command.of(program, arguments).env("KUBECONFIG", "/dev/null").run(); // never the user's cluster
     }
 
     static List<JsonObject> objects(String manifests) {

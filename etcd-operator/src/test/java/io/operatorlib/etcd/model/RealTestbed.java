@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +22,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import testsupport.ChildProcess;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** Runs processes of real etcd on loopback addresses. */
 final class RealTestbed implements EtcdTestbed {
@@ -39,7 +40,7 @@ final class RealTestbed implements EtcdTestbed {
     private final Runnable closeEtcd;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(WRITE).build();
-    private final Map<String, Process> processes = new TreeMap<>();
+    private final Map<String, ChildProcess> processes = new TreeMap<>();
     private final Map<String, Path> programs = new TreeMap<>();
 
     /**
@@ -74,45 +75,21 @@ final class RealTestbed implements EtcdTestbed {
 
     @Override
     public void start(Node node, List<Node> initialCluster, String state, String token, String... flags) {
-        var command = new ArrayList<String>();
-        command.add(programs.getOrDefault(node.name(), program).toString());
-        command.addAll(node.flags(folder.resolve(node.name()).toString(), initialCluster, state, token));
-        command.addAll(List.of("--heartbeat-interval=50", "--election-timeout=500", "--unsafe-no-fsync"));
-        command.addAll(List.of(flags));
-        try {
-            var log = folder.resolve(node.name() + ".log").toFile();
-            processes.put(
-                    node.name(),
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
-                            .start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var own = node.flags(folder.resolve(node.name()).toString(), initialCluster, state, token);
+        var command = Servers.etcd(programs.getOrDefault(node.name(), program), own)
+                .with(List.of(flags))
+                .appendLog(folder.resolve(node.name() + ".log"));
+        processes.put(node.name(), command.start());
     }
 
     @Override
     public void stop(Node node) {
-        process(node).destroy();
-        ended(node);
+        process(node).terminate().awaitExit(Duration.ofSeconds(10));
     }
 
     @Override
     public void kill(Node node) {
-        process(node).destroyForcibly();
-        ended(node);
-    }
-
-    private void ended(Node node) {
-        try {
-            if (!process(node).waitFor(10, TimeUnit.SECONDS)) {
-                throw new IllegalStateException(node.name() + " does not end");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        process(node).close();
     }
 
     @Override
@@ -148,7 +125,7 @@ final class RealTestbed implements EtcdTestbed {
 
     @Override
     public OptionalInt exitCode(Node node) {
-        var process = process(node);
+        var process = process(node).process();
         return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
     }
 
@@ -199,7 +176,7 @@ final class RealTestbed implements EtcdTestbed {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Process process(Node node) {
+    private ChildProcess process(Node node) {
         var process = processes.get(node.name());
         if (process == null) {
             throw new IllegalArgumentException(node.name() + " was never started");
@@ -245,8 +222,7 @@ final class RealTestbed implements EtcdTestbed {
 
     @Override
     public void close() {
-        processes.values().forEach(Process::destroyForcibly);
-        processes.values().forEach(process -> process.onExit().join());
+        processes.values().forEach(ChildProcess::close);
         closeEtcd.run();
         delete(folder);
     }

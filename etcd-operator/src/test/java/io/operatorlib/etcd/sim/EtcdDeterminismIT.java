@@ -12,10 +12,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.Command;
 import testsupport.Prerequisites;
 
 /** The same seed gives exactly the same events in every JVM. */
@@ -57,19 +57,12 @@ class EtcdDeterminismIT {
         }
     }
 
-    private static String digestIn(Path jdk, long seed) throws IOException, InterruptedException {
-        var command = List.of(
-                jdk.resolve("bin/java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                Long.toString(seed));
-        var process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isZero();
+    private static String digestIn(Path jdk, long seed) {
+        String out = Command.of(jdk.resolve("bin/java"), "-XX:TieredStopAtLevel=1")
+                .with("-cp", System.getProperty("java.class.path"), Main.class.getName(), seed)
+                .inheritErrors()
+                .run()
+                .successful();
         return out.lines().reduce((earlier, later) -> later).orElse("");
     }
 

@@ -15,7 +15,6 @@ import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,8 +34,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** Runs the containers of a restored member's pod, in their order, as processes on this machine. */
 final class RestoreOnRealEtcdIT {
@@ -52,22 +54,19 @@ final class RestoreOnRealEtcdIT {
     Path work;
 
     private final String host = Loopback.host();
-    private final List<Process> running = new ArrayList<>();
+    private final List<ChildProcess> running = new ArrayList<>();
 
     @AfterEach
     void stop() {
-        running.forEach(process -> process.destroyForcibly().onExit().join());
+        running.forEach(ChildProcess::close);
     }
 
     private static String program(String name) {
         return Programs.etcd().resolve(name).toString();
     }
 
-    private Process start(String log, List<String> command) throws IOException {
-        var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve(log).toFile())
-                .start();
+    private ChildProcess start(Command command) {
+        var process = command.start();
         running.add(process);
         return process;
     }
@@ -107,17 +106,7 @@ final class RestoreOnRealEtcdIT {
 
     /** Takes a snapshot of a cluster with one key. */
     private void backUp() throws Exception {
-        String peer = "http://" + host + ":2380";
-        var etcd = start(
-                "source.log",
-                List.of(
-                        program("etcd"),
-                        "--data-dir=" + work.resolve("source"),
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer,
-                        "--listen-client-urls=http://" + host + ":2379",
-                        "--advertise-client-urls=http://" + host + ":2379"));
+        var etcd = start(Servers.etcd(Programs.etcd().resolve("etcd"), "default", host, work.resolve("source")));
         ask("put", "greeting", "hello");
         assertThat(SnapshotCommand.run(List.of(
                         "save",
@@ -125,8 +114,7 @@ final class RestoreOnRealEtcdIT {
                         "--endpoints=http://" + host + ":2379",
                         "--target=file://" + work.resolve("snapshots"))))
                 .isZero();
-        etcd.destroy();
-        etcd.onExit().join();
+        etcd.terminate().awaitExit();
     }
 
     private V1Pod pod(ClusterFixture cluster) {
@@ -154,9 +142,7 @@ final class RestoreOnRealEtcdIT {
             var command = new ArrayList<>(command(container));
             if (container.getName().equals(InitialData.RESTORE)) {
                 command.set(0, program(command.get(0)));
-                assertThat(start("etcdutl.log", command).waitFor())
-                        .as(Files.readString(work.resolve("etcdutl.log")))
-                        .isZero();
+                Command.of(command).run().successful();
             } else {
                 assertThat(command.get(0)).isEqualTo("restore");
                 assertThat(RestoreCommand.run(command.subList(1, command.size()), System.err))
@@ -165,13 +151,13 @@ final class RestoreOnRealEtcdIT {
         }
     }
 
-    private Process startMember(V1Pod pod) throws IOException {
+    private ChildProcess startMember(V1Pod pod) {
         var command = new ArrayList<>(command(pod.getSpec().getContainers().get(0)));
         command.set(0, program("etcd"));
         var annotations = pod.getMetadata().getAnnotations(); // the kubelet expands these variables
         command.replaceAll(word -> word.replace("$(JOIN_STATE)", annotations.get(Annotations.JOIN_STATE))
                 .replace("$(JOIN_MEMBERS)", annotations.get(Annotations.JOIN_MEMBERS)));
-        return start("member.log", command);
+        return start(Command.of(command).log(work.resolve("member.log")));
     }
 
     @Test
@@ -194,8 +180,7 @@ final class RestoreOnRealEtcdIT {
                 .isEqualTo(MemberIds.member(cluster.url(SEED), "token"));
 
         long written = revision(ask("put", "greeting", "good morning"));
-        member.destroy();
-        member.onExit().join();
+        member.terminate().awaitExit();
         initialize(pod); // as after a reboot of the node
         startMember(pod);
         assertThat(revision(ask("range", "greeting", ""))).isEqualTo(written);

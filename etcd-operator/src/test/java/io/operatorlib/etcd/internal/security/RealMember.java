@@ -22,21 +22,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import testsupport.ChildProcess;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** Real etcd with the flags of a member's pod and the files of its Secret, on a loopback address. */
 final class RealMember implements AutoCloseable {
     private final String host;
     private final String authorities;
-    private final Process process;
+    private final ChildProcess process;
 
     /** @param hosts the addresses of all members, by their names */
     RealMember(int minor, Path work, V1Pod pod, V1Secret secret, Map<String, String> hosts) throws IOException {
@@ -47,21 +47,16 @@ final class RealMember implements AutoCloseable {
             Files.write(folder.resolve(file.getKey()), file.getValue());
         }
         authorities = Files.readString(folder.resolve("ca.crt"));
-        var command =
-                new ArrayList<>(List.of(Programs.etcd(minor).resolve("etcd").toString()));
-        ClusterFixture.arguments(pod).stream()
+        var flags = ClusterFixture.arguments(pod).stream()
                 .map(flag -> flag.replaceAll("/etc/etcd/[a-z-]+|/var/lib/etcd", folder.toString())
                         .replaceAll("//(0.0.0.0|" + name + ".db.ns.svc)", "//" + host))
-                .forEach(command::add);
-        command.addAll(
-                List.of("--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4", "--unsafe-no-fsync"));
-        command.add("--initial-cluster-state=new"); // the pods are those of a running cluster
-        command.add(hosts.entrySet().stream()
-                .map(member -> member.getKey() + "=https://" + member.getValue() + ":2382")
-                .collect(Collectors.joining(",", "--initial-cluster=", "")));
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
+                .toList();
+        process = Servers.etcd(Programs.etcd(minor).resolve("etcd"), flags)
+                .with("--bcrypt-cost=4", "--initial-cluster-state=new") // the pods are those of a running cluster
+                .with(hosts.entrySet().stream()
+                        .map(member -> member.getKey() + "=https://" + member.getValue() + ":2382")
+                        .collect(Collectors.joining(",", "--initial-cluster=", "")))
+                .log(folder.resolve("log"))
                 .start();
     }
 
@@ -124,6 +119,6 @@ final class RealMember implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -22,22 +22,22 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import testsupport.ChildProcess;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** A process of real etcd, with a single member, on a loopback address of its own. */
 public final class EtcdServer implements AutoCloseable {
 
-    private final Process process;
+    private final ChildProcess process;
     private final ManagedChannel channel;
     private final KVGrpc.KVBlockingStub keys;
     private final String address;
 
-    private EtcdServer(Process process, String address) {
+    private EtcdServer(ChildProcess process, String address) {
         this.process = process;
         this.address = address;
         this.channel =
@@ -61,22 +61,9 @@ public final class EtcdServer implements AutoCloseable {
 
     /** Starts the process, and neither waits nor writes. Its data is in the subfolder with the name of the host. */
     public static EtcdServer launch(Path program, Path folder, String host, String... options) throws IOException {
-        var command = new ArrayList<>(List.of(
-                program.resolve("etcd").toString(),
-                "--data-dir=" + folder.resolve(host),
-                "--listen-peer-urls=http://" + host + ":2380",
-                "--initial-advertise-peer-urls=http://" + host + ":2380",
-                "--initial-cluster=default=http://" + host + ":2380",
-                "--initial-cluster-token=" + host,
-                "--listen-client-urls=http://" + host + ":2379",
-                "--advertise-client-urls=http://" + host + ":2379",
-                "--heartbeat-interval=50",
-                "--election-timeout=500",
-                "--unsafe-no-fsync"));
-        command.addAll(List.of(options));
-        var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(host + ".log").toFile())
+        var process = Servers.etcd(program.resolve("etcd"), "default", host, folder.resolve(host))
+                .with("--initial-cluster-token=" + host, options)
+                .log(folder.resolve(host + ".log"))
                 .start();
         return new EtcdServer(process, host);
     }
@@ -208,6 +195,6 @@ public final class EtcdServer implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 
@@ -58,20 +59,11 @@ final class RestoredSnapshotIT {
         var folders = List.of("--data-dir", folder.resolve(host).toString(), "--scratch", scratch.toString());
         step("fetch", folders, source);
         String peer = "http://" + host + ":2380";
-        var log = folder.resolve("etcdutl.log");
-        var etcdutl = new ProcessBuilder(
-                        Programs.etcd(minor).resolve("etcdutl").toString(),
-                        "snapshot",
-                        "restore",
-                        scratch.resolve("snapshot.db").toString(),
-                        "--data-dir=" + scratch.resolve("data"),
-                        "--initial-cluster=default=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--bump-revision=1",
-                        "--mark-compacted")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        assertThat(etcdutl.start().waitFor()).as(Files.readString(log)).isZero();
+        Command.of(Programs.etcd(minor).resolve("etcdutl"), "snapshot", "restore", scratch.resolve("snapshot.db"))
+                .with("--data-dir=" + scratch.resolve("data"), "--initial-cluster=default=" + peer)
+                .with("--initial-advertise-peer-urls=" + peer, "--bump-revision=1", "--mark-compacted")
+                .run()
+                .successful();
         step("finish", folders, "--revision", String.valueOf(revision));
         return EtcdServer.launch(Programs.etcd(minor), folder, host);
     }
@@ -291,13 +283,11 @@ final class RestoredSnapshotIT {
                     .replace("http://db2-client:2379", fresh.url())
                     .split(" ", -1);
             command[0] = Programs.etcdctl().toString();
-            var mirror = new ProcessBuilder(command).start();
-            try {
+            var mirror = Command.of(List.of(command)).start();
+            try (mirror) {
                 awaitCount(fresh, "order", 1);
                 old.delete("order");
                 awaitCount(fresh, "order", 0);
-            } finally {
-                mirror.destroyForcibly().onExit().join();
             }
             assertLuaCanWatch(fresh);
         }

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import testsupport.Command;
 
 /** A call of the command, and the JSON line that it printed. */
 public record Run(int exitCode, JsonObject result) {
@@ -49,17 +49,11 @@ public record Run(int exitCode, JsonObject result) {
 
     /** Runs the command in a process of its own, which the first words start. */
     public static Run inProcess(List<String> launcher, String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(launcher);
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                EtcdOperator.class.getName(),
-                "snapshot"));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        var process = builder.start();
-        String line = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Run(process.waitFor(), JsonParser.parseString(line).getAsJsonObject());
+        var process = Command.of(launcher, Command.JAVA, "-cp", System.getProperty("java.class.path"))
+                .with(EtcdOperator.class.getName(), "snapshot", arguments)
+                .inheritErrors()
+                .run();
+        return new Run(
+                process.exitCode(), JsonParser.parseString(process.output()).getAsJsonObject());
     }
 }

@@ -1,38 +1,33 @@
 package io.operatorlib.etcd.internal.snapshot;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import testsupport.ChildProcess;
 import testsupport.Loopback;
+import testsupport.Servers;
 
 /** A process of a real S3 server on a loopback address of its own, with the bucket {@value #BUCKET}. */
 public final class S3Server implements AutoCloseable {
     public static final String BUCKET = "backups";
-    public static final int PORT = 7070;
-    private static final String KEY = "tester";
-    private static final String SECRET = "tester-secret";
+    public static final int PORT = Servers.S3_PORT;
+    public static final Map<String, String> CREDENTIALS = Servers.S3_CREDENTIALS;
 
-    public static final Map<String, String> CREDENTIALS =
-            Map.of("AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
-
-    private final Process process;
+    private final ChildProcess process;
     private final Path data;
     private final S3Client client;
     public final String host;
 
-    private S3Server(Process process, Path data, String host) {
+    private S3Server(ChildProcess process, Path data, String host) {
         this.process = process;
         this.data = data;
         this.host = host;
@@ -40,44 +35,19 @@ public final class S3Server implements AutoCloseable {
                 .endpointOverride(URI.create(url()))
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY, SECRET)))
+                .credentialsProvider(
+                        StaticCredentialsProvider.create(AwsBasicCredentials.create(Servers.S3_KEY, Servers.S3_SECRET)))
                 .httpClient(UrlConnectionHttpClient.create())
                 .build();
     }
 
     public static S3Server start(Path program, Path folder) throws IOException, InterruptedException {
         String host = Loopback.host();
-        var data = Files.createDirectories(folder.resolve("s3/data"));
-        var metadata = Files.createDirectories(folder.resolve("s3/metadata"));
-        var process = new ProcessBuilder(List.of(
-                        program.toString(),
-                        "--port=" + host + ":" + PORT,
-                        "--access=" + KEY,
-                        "--secret=" + SECRET,
-                        "posix",
-                        "--sidecar=" + metadata,
-                        "--versioning-dir=" + Files.createDirectories(folder.resolve("s3/versions")),
-                        data.toString()))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("s3/log").toFile())
-                .start();
-        while (!listens(host)) {
-            if (process.waitFor(20, TimeUnit.MILLISECONDS)) {
-                throw new IOException("the S3 server ended: " + Files.readString(folder.resolve("s3/log")));
-            }
-        }
-        var server = new S3Server(process, data, host);
+        var versions = Files.createDirectories(folder.resolve("s3/versions"));
+        var process = Servers.startS3(program, host, folder.resolve("s3"), "--versioning-dir=" + versions);
+        var server = new S3Server(process, folder.resolve("s3/data"), host);
         server.client.createBucket(request -> request.bucket(BUCKET));
         return server;
-    }
-
-    private static boolean listens(String host) {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, PORT), 1000);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     public String url() {
@@ -123,6 +93,6 @@ public final class S3Server implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 
@@ -44,13 +45,10 @@ final class TlsSnapshotIT {
     static void startEtcd() throws IOException, InterruptedException {
         String host = Loopback.host();
         Programs.onPath("openssl");
-        var made = new ProcessBuilder("bash", "-c", CERTIFICATES, "certificates", host)
-                .directory(work.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve("openssl.log").toFile())
-                .start()
-                .waitFor();
-        assertThat(made).as("the exit code of openssl").isZero();
+        Command.of("bash", "-c", CERTIFICATES, "certificates", host)
+                .in(work)
+                .run()
+                .successful();
         etcd = EtcdServer.start(
                 Programs.etcd(),
                 work,

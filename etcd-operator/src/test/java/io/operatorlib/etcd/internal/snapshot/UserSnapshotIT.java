@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 
 /** Snapshots of real etcd with authentication. */
 final class UserSnapshotIT {
@@ -72,10 +73,7 @@ final class UserSnapshotIT {
                     List.of("sh", script.toString()), "save", "--cluster=shop/db", "--endpoints=" + server.url());
 
             assertThat(saved.result().toString()).contains("\"verified\":true", "/B\u00fccher/");
-            new ProcessBuilder("sh", "-c", "rm -r B*cher")
-                    .directory(folder.toFile())
-                    .start()
-                    .waitFor();
+            Command.of("sh", "-c", "rm -r B*cher").in(folder).run();
         }
     }
 }

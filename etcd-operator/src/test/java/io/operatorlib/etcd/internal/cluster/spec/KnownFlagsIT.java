@@ -3,14 +3,13 @@ package io.operatorlib.etcd.internal.cluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** The table of flags against the programs of etcd. With {@code --version}, etcd reads its flags and starts nothing. */
@@ -20,12 +19,10 @@ final class KnownFlagsIT {
     private static final Map<String, String> TEXTS =
             Map.of("feature-gates", "CompactHashCheck=true", "v2-deprecation", "write-only");
 
-    private static String etcd(int minor, List<String> arguments) throws IOException {
-        var command =
-                new ArrayList<>(List.of(Programs.etcd(minor).resolve("etcd").toString(), "--version"));
-        command.addAll(arguments);
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private static String etcd(int minor, List<String> arguments) {
+        return Command.of(Programs.etcd(minor).resolve("etcd"), "--version", arguments)
+                .run()
+                .output();
     }
 
     private static String argument(KnownFlags.Flag flag) {

@@ -123,14 +123,6 @@ spec:
       type: S3
       path: backups/etcd
       secret: s3-credentials
-      endpoint: https://s3.example.com
-      region: eu-central-1
-      forcePathStyle: true
-      ca: {configMap: company-ca, key: bundle.pem}
-      proxy: http://proxy.example.com:3128
-      noProxy: .svc,10.0.0.0/8
-      serverSideEncryption: aws:kms
-      kmsKeyId: alias/etcd
     cluster: shop/db
     snapshot: 20301224T023000.000Z.db
     optional: false
@@ -150,16 +142,6 @@ spec:
     file: 2030/by-hand.db
     pod:
       labels: {team: backups}
-      annotations: {linkerd.io/inject: disabled}
-      imagePullSecrets: [{name: operator-registry}]
-      ids: Platform
-      resources:
-        limits: {cpu: 500m, memory: 512Mi}
-      template:
-        spec:
-          initContainers:
-            - name: fetch-snapshot
-              env: [{name: TZ, value: UTC}]
     serviceAccountName: with-access-to-the-bucket
 ---
 apiVersion: etcd.database.coreos.com/v1

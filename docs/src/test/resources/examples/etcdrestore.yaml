@@ -9,14 +9,6 @@ spec:
     type: S3
     path: backups/db
     secret: s3-credentials
-    endpoint: https://s3.example.com
-    forcePathStyle: true
-    ca: {configMap: company-ca, key: bundle.pem}
-    proxy: http://proxy.example.com:3128
-    noProxy: .svc,10.0.0.0/8
-    serverSideEncryption: aws:kms
-    kmsKeyId: alias/etcd
-    region: eu-central-1
   snapshotOf: shop/db
   snapshot: 20301224T023000.000Z.db
   serviceAccountName: backups
@@ -36,16 +28,6 @@ spec:
   file: 2030/monday.db
   pod:
     labels: {team: backups}
-    annotations: {linkerd.io/inject: disabled}
-    imagePullSecrets: [{name: operator-registry}]
-    ids: Platform
-    resources:
-      limits: {cpu: 500m, memory: 512Mi}
-    template:
-      spec:
-        initContainers:
-          - name: fetch-snapshot
-            env: [{name: TZ, value: UTC}]
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdRestore
@@ -55,16 +37,6 @@ spec:
   cluster: db
   clusterId: "8e9e05c52164694d"
   member: db-x2x4z
----
-apiVersion: etcd.database.coreos.com/v1
-kind: EtcdRestore
-metadata:
-  name: with-google
-spec:
-  cluster: db
-  clusterId: "8e9e05c52164694d"
-  serviceAccountName: backups
-  store: {type: GCS, path: backups/etcd, workloadIdentity: true, ca: {secret: company-ca}}
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdRestore

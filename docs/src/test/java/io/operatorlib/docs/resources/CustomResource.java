@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -77,21 +78,38 @@ record CustomResource(JsonObject crd, String examples) {
         return crd.getAsJsonObject("spec").getAsJsonArray("versions").get(0).getAsJsonObject();
     }
 
+    /** The fields of the spec that its page lists: all but those inside an object that the page of EtcdBackup explains. */
+    List<Field> listFields(CustomResource backup) {
+        var all = fields("spec");
+        var listed = new ArrayList<>(all);
+        all.stream()
+                .filter(field -> findOriginal(field, backup).isPresent())
+                .forEach(shared -> listed.removeIf(field -> field.path().startsWith(shared.path() + ".")));
+        return listed;
+    }
+
+    private Optional<Field> findOriginal(Field field, CustomResource backup) {
+        return kind().equals(backup.kind())
+                ? Optional.empty()
+                : backup.fields("spec").stream().filter(field::hasFieldsOf).findFirst();
+    }
+
     /** The generated part of a page: the examples, and a table of the fields. */
-    String reference() {
-        var text = new StringBuilder("## Example\n\nThese manifests show every field of " + article() + ".\n\n```yaml\n"
-                + examples + "```\n\n## Fields\n\n| field | type | default | can be changed | description |\n"
-                + "|---|---|---|---|---|\n");
-        fields("spec").forEach(field -> text.append(field.row()).append('\n'));
+    String reference(CustomResource backup) {
+        var text = new StringBuilder("## Example\n\n```yaml\n" + examples
+                + "```\n\n## Fields\n\nA field can be changed unless its description says otherwise.\n\n"
+                + "| field | type | default | description |\n|---|---|---|---|\n");
+        for (Field field : listFields(backup)) {
+            text.append(findOriginal(field, backup)
+                            .map(same -> field.row("as [`" + same.path() + "` of EtcdBackup](etcdbackup.md#fields)"))
+                            .orElseGet(field::row))
+                    .append('\n');
+        }
         var status = fields("status").stream()
                 .filter(field -> !field.description().isEmpty())
                 .toList();
         text.append("\n## Status\n\n| field | description |\n|---|---|\n");
         status.forEach(field -> text.append("| `" + field.path() + "` | " + field.description() + " |\n"));
         return text.toString();
-    }
-
-    private String article() {
-        return ("AEIOU".indexOf(kind().charAt(0)) < 0 ? "a " : "an ") + kind();
     }
 }

@@ -28,7 +28,7 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
 
     private static final String FIXED = "cannot be changed";
 
-    /** Sentences that the table has columns for. */
+    /** Sentences that a row replaces with one wording. */
     private static final Pattern CHANGE = Pattern.compile(" ?\\b(It c|C)an(not)? be changed[^.]*\\.");
 
     /** The fields below an object, in the order of the schema, each before those below it. */
@@ -78,9 +78,18 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
         return schema.has("x-kubernetes-preserve-unknown-fields") && !QuantitySchemas.isQuantity(schema);
     }
 
+    /** Tells whether both are objects with the same fields, down to their descriptions. */
+    boolean hasFieldsOf(Field other) {
+        return unfolded() && below("", schema).equals(below("", other.schema));
+    }
+
     String row() {
-        String change = fixed ? "no" : "yes";
-        return "| `" + path + "` | " + type() + " | " + standard() + " | " + change + " | " + description() + " |";
+        return row(type());
+    }
+
+    String row(String type) {
+        String change = fixed ? " It cannot be changed." : "";
+        return "| `" + path + "` | " + type + " | " + standard() + " | " + description() + change + " |";
     }
 
     String description() {

@@ -46,6 +46,10 @@ class ResourcePagesTest {
         return all.stream();
     }
 
+    private static CustomResource backup() throws IOException {
+        return resources().filter(each -> each.kind().equals("EtcdBackup")).findFirst().orElseThrow();
+    }
+
     @ParameterizedTest
     @MethodSource("resources")
     void thePageShowsTheSchema(CustomResource resource) throws IOException {
@@ -54,12 +58,12 @@ class ResourcePagesTest {
         assertThat(page).as("%s", file).contains(GENERATED);
         String intro = page.substring(0, page.indexOf(GENERATED) + GENERATED.length());
         if (Boolean.getBoolean(WRITE)) {
-            Files.writeString(file, intro + resource.reference());
+            Files.writeString(file, intro + resource.reference(backup()));
             return;
         }
         assertThat(page)
                 .as("docs/%s is outdated. This command writes it:%n%s%n", file, COMMAND)
-                .isEqualTo(intro + resource.reference());
+                .isEqualTo(intro + resource.reference(backup()));
     }
 
     @ParameterizedTest
@@ -77,11 +81,11 @@ class ResourcePagesTest {
 
     @ParameterizedTest
     @MethodSource("resources")
-    void everyFieldHasADescriptionAndAnExample(CustomResource resource) {
+    void everyFieldHasADescriptionAndAnExample(CustomResource resource) throws IOException {
         var examples = CustomResource.objects(resource.examples());
         var undescribed = new ArrayList<String>();
         var unused = new ArrayList<String>();
-        for (Field field : resource.fields("spec")) {
+        for (Field field : resource.listFields(backup())) {
             if (field.description().isEmpty()) {
                 undescribed.add(field.path());
             }

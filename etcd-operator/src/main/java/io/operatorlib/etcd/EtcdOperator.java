@@ -7,8 +7,8 @@ import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.operator.EtcdInstallation;
+import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
-import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.leader.LeaderElection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +51,7 @@ public final class EtcdOperator {
 
     private static Operator create(Etcd etcd, OperatorImage image, boolean readsNodes, boolean servesV1beta2) {
         return Operator.named("etcd-operator")
-                .conversionWebhook(CustomResources.WEBHOOK)
+                .webhookServer(CustomResources.WEBHOOK)
                 .crd(CustomResources.CLUSTERS.serving(spoke -> servesV1beta2))
                 .crd(CustomResources.BACKUPS.serving(spoke -> servesV1beta2))
                 .crd(CustomResources.RESTORES.serving(spoke -> servesV1beta2))

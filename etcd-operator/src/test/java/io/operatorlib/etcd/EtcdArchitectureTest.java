@@ -32,11 +32,11 @@ import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
+import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import io.operatorlib.etcd.internal.security.Users;
-import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.util.List;
@@ -69,6 +69,10 @@ final class EtcdArchitectureTest {
         CORE("internal.cluster"),
         SECURITY("internal.security"),
         SNAPSHOT_PROGRAM("internal.snapshot"),
+        CHANGE_LOG("internal.continuous.log"),
+        CONTINUOUS_PROGRAM("internal.continuous.upload", "internal.continuous.replay"),
+        PROGRAM_ENTRY("internal.program"),
+        CONTINUOUS("internal.continuous"),
         BACKUP("internal.backup"),
         RESTORE("internal.restore"),
         TAKE_BACK("internal.takeback"),
@@ -93,17 +97,20 @@ final class EtcdArchitectureTest {
     }
 
     /** The other parts on which each part may depend. A restore reads the snapshots that a backup has stored. */
-    private static final Map<Part, Set<Part>> MAY_USE = Map.of(
-            Part.CORE, Set.of(),
-            Part.SECURITY, Set.of(Part.CORE),
-            Part.SNAPSHOT_PROGRAM, Set.of(Part.CORE),
-            Part.BACKUP, Set.of(Part.CORE),
-            Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM),
-            Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP),
-            Part.INTEGRITY, Set.of(Part.CORE),
-            Part.MAINTENANCE, Set.of(Part.CORE),
-            Part.COREOS, Set.of(Part.CORE),
-            Part.COMPOSITION, Set.of(Part.values()));
+    private static final Map<Part, Set<Part>> MAY_USE = Map.ofEntries(
+            Map.entry(Part.CORE, Set.of()),
+            Map.entry(Part.SECURITY, Set.of(Part.CORE)),
+            Map.entry(Part.SNAPSHOT_PROGRAM, Set.of(Part.CORE)),
+            Map.entry(Part.BACKUP, Set.of(Part.CORE)),
+            Map.entry(Part.CONTINUOUS_PROGRAM, Set.of(Part.CORE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
+            Map.entry(Part.PROGRAM_ENTRY, Set.of(Part.SNAPSHOT_PROGRAM, Part.CONTINUOUS_PROGRAM)),
+            Map.entry(Part.CONTINUOUS, Set.of(Part.CORE, Part.BACKUP, Part.CHANGE_LOG)),
+            Map.entry(Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM, Part.PROGRAM_ENTRY)),
+            Map.entry(Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP)),
+            Map.entry(Part.INTEGRITY, Set.of(Part.CORE)),
+            Map.entry(Part.MAINTENANCE, Set.of(Part.CORE)),
+            Map.entry(Part.COREOS, Set.of(Part.CORE)),
+            Map.entry(Part.COMPOSITION, Set.of(Part.values())));
 
     @SuppressWarnings("deprecation") // the rules also hold for deprecated types
     private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES =
@@ -123,8 +130,12 @@ final class EtcdArchitectureTest {
             among("are the client for etcd", JetcdEtcd.class).or(resideInAPackage(EtcdErrors.class.getPackageName()));
 
     /** A program of its own, which runs in Jobs and not in the operator. */
-    private static final DescribedPredicate<JavaClass> SNAPSHOT_COMMAND =
-            resideInAnyPackage(SnapshotCommand.class.getPackageName(), SnapshotStore.class.getPackageName());
+    private static final DescribedPredicate<JavaClass> SNAPSHOT_COMMAND = resideInAnyPackage(
+            SnapshotCommand.class.getPackageName(),
+            SnapshotStore.class.getPackageName(),
+            ROOT + ".internal.snapshot",
+            ROOT + ".internal.snapshot.encoding",
+            ROOT + ".internal.continuous.*");
 
     private static final DescribedPredicate<JavaClass> SNAPSHOT_CONTENT =
             resideInAPackage(KeyHash.class.getPackageName());

@@ -1,9 +1,9 @@
 package io.operatorlib.etcd.internal.restore;
 
+import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.EmptySnapshot;
 import io.operatorlib.etcd.internal.snapshot.MemberDatabase;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
-import io.operatorlib.etcd.internal.snapshot.SnapshotCommand;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.RestoredDatabase;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
@@ -21,13 +21,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * The command {@code restore} of the operator's program, which the init containers of a restored member run before and after
  * {@code etcdutl snapshot restore}.
  *
  * <pre>
- * restore fetch  --data-dir DIR --scratch DIR [options of snapshot fetch, without --into]
+ * restore fetch  --data-dir DIR --scratch DIR [options of snapshot fetch or replay, without --into]
  * restore finish --data-dir DIR --scratch DIR [--revision N [options of snapshot save]]
  * </pre>
  *
@@ -46,10 +49,10 @@ public final class RestoreCommand {
     private final Path scratch;
     private final List<String> rest;
 
-    private RestoreCommand(Path data, Path scratch, List<String> rest) {
-        this.data = data;
-        this.scratch = scratch;
-        this.rest = rest;
+    private RestoreCommand(CommandLine.ParseResult parsed) {
+        data = parsed.matchedOption("--data-dir").getValue();
+        scratch = parsed.matchedOption("--scratch").getValue();
+        rest = parsed.unmatched();
     }
 
     /**
@@ -64,20 +67,28 @@ public final class RestoreCommand {
 
     /** @param snapshot runs the command {@code snapshot} with these arguments */
     static int run(List<String> arguments, PrintStream err, ToIntFunction<List<String>> snapshot) {
-        boolean complete = arguments.size() >= 5
-                && List.of("fetch", "finish").contains(arguments.get(0))
-                && arguments.get(1).equals("--data-dir")
-                && arguments.get(3).equals("--scratch")
-                && (arguments.get(0).equals("fetch") || arguments.size() == 5 || hasRevision(arguments));
-        if (!complete) {
-            err.println("write restore fetch --data-dir DIR --scratch DIR and the options of snapshot fetch, or restore"
-                    + " finish --data-dir DIR --scratch DIR");
-            return 2;
-        }
-        var command = new RestoreCommand(
-                Path.of(arguments.get(2)), Path.of(arguments.get(4)), arguments.subList(5, arguments.size()));
+        var spec = CommandSpec.create()
+                .addOption(OptionSpec.builder("--data-dir")
+                        .type(Path.class)
+                        .required(true)
+                        .build())
+                .addOption(OptionSpec.builder("--scratch")
+                        .type(Path.class)
+                        .required(true)
+                        .build())
+                .addOption(OptionSpec.builder("--revision").type(Long.class).build());
+        spec.parser().expandAtFiles(false).stopAtUnmatched(true).unmatchedArgumentsAllowed(true);
         try {
-            return arguments.get(0).equals("fetch") ? command.fetch(snapshot) : command.finish(snapshot);
+            var parsed =
+                    new CommandLine(spec).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+            return switch (arguments.get(0)) {
+                case "fetch" -> new RestoreCommand(parsed).fetch(snapshot);
+                case "finish" ->
+                    new RestoreCommand(parsed).finish(parsed.matchedOptionValue("--revision", -1L), snapshot);
+                default -> printUsage(err);
+            };
+        } catch (CommandLine.ParameterException e) {
+            return printUsage(err);
         } catch (ContentException e) {
             err.println("the database that etcdutl has made " + e.getMessage());
             return 1;
@@ -87,10 +98,10 @@ public final class RestoreCommand {
         }
     }
 
-    private static boolean hasRevision(List<String> arguments) {
-        return arguments.size() >= 7
-                && arguments.get(5).equals("--revision")
-                && arguments.get(6).matches("[0-9]{1,18}");
+    private static int printUsage(PrintStream err) {
+        err.println("write restore fetch --data-dir DIR --scratch DIR and the options of snapshot fetch, or restore"
+                + " finish --data-dir DIR --scratch DIR");
+        return 2;
     }
 
     private int fetch(ToIntFunction<List<String>> snapshot) throws IOException {
@@ -101,20 +112,22 @@ public final class RestoreCommand {
             EmptySnapshot.write(file);
             return 0;
         }
-        var fetch = new ArrayList<>(List.of("fetch", "--into", file.toString()));
+        boolean hasTarget = rest.stream().anyMatch(option -> option.equals("--to") || option.startsWith("--to="));
+        var fetch = new ArrayList<>(List.of(hasTarget ? "replay" : "fetch", "--into", file.toString()));
         fetch.addAll(rest);
         return snapshot.applyAsInt(fetch);
     }
 
-    private int finish(ToIntFunction<List<String>> snapshot) throws IOException {
+    /** @param revision negative if an earlier release has made the pod */
+    private int finish(long revision, ToIntFunction<List<String>> snapshot) throws IOException {
         if (!Files.exists(data)) {
             // a cluster that starts empty continues no other, and its revisions must not say so
-            if (rest.size() >= 2 && !EmptySnapshot.isAt(scratch.resolve(SNAPSHOT))) {
-                prepare(scratch.resolve("data/member/snap/db"), Long.parseLong(rest.get(1)));
+            if (revision >= 0 && !EmptySnapshot.isAt(scratch.resolve(SNAPSHOT))) {
+                prepare(scratch.resolve("data/member/snap/db"), revision);
             }
-            if (rest.size() > 2) {
+            if (!rest.isEmpty()) {
                 var save = new ArrayList<>(List.of("save"));
-                save.addAll(rest.subList(2, rest.size()));
+                save.addAll(rest);
                 int exitCode = snapshot.applyAsInt(save);
                 if (exitCode != 0) {
                     return exitCode;

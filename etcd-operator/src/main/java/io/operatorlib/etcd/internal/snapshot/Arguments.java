@@ -61,12 +61,15 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--compression");
 
     private static final Set<String> READ =
-            Set.of("--from", "--into", "--cluster", "--max-version", "--or-file", "--own", "--owner", "--keys");
+            Set.of("--from", "--into", "--cluster", "--max-version", "--own", "--owner", "--keys");
 
     private static final Map<String, Set<String>> OPTIONS = Map.of(
             "save", Sets.union(SAVE, Set.of("--extra")),
             "follow", Sets.union(SAVE, Set.of("--port")),
-            "fetch", Sets.union(READ, Set.of("--without-manifest", "--or-empty", "--require-marker", "--endpoints")),
+            "fetch",
+                    Sets.union(
+                            READ,
+                            Set.of("--without-manifest", "--or-file", "--or-empty", "--require-marker", "--endpoints")),
             "replay", Sets.union(READ, Set.of("--to")),
             "inspect", Set.of("--from"),
             "list", Set.of("--target", "--cluster", "--keys"));

@@ -9,12 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** {@code snapshot inspect}: tells how far the data directory of a stopped member has got. It only reads. */
-final class StoppedMember {
+public final class StoppedMember {
     private static final int BUFFER = 1 << 16;
 
     private StoppedMember() {}
 
-    static JsonObject inspect(Path dataDir) {
+    public static JsonObject inspect(Path dataDir) {
         var result = new JsonObject();
         Path logs = dataDir.resolve("member/wal");
         if (Files.notExists(logs)) { // etcd creates a database on an emptied volume before it exits, but no log

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.snapshot;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.operatorlib.etcd.EtcdOperator;
+import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

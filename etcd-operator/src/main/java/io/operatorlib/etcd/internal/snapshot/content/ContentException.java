@@ -4,7 +4,7 @@ package io.operatorlib.etcd.internal.snapshot.content;
 public final class ContentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ContentException(String message) {
+    public ContentException(String message) {
         super(message);
     }
 }

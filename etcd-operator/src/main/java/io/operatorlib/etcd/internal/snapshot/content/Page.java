@@ -11,10 +11,10 @@ import java.nio.charset.StandardCharsets;
  * (4). An element of a branch is position (4), size of the key (4), and the child's page (8); one of a leaf is flags (4),
  * position (4), size of the key (4), and size of the value (4). Positions are relative to the element.
  */
-final class Page {
-    static final int HEADER = 16;
-    static final int BRANCH = 0x01;
-    static final int LEAF = 0x02;
+public final class Page {
+    public static final int HEADER = 16;
+    public static final int BRANCH = 0x01;
+    public static final int LEAF = 0x02;
 
     private static final int ELEMENT = 16;
     private static final int BUCKET = 0x01;
@@ -26,13 +26,13 @@ final class Page {
     private final int start;
 
     /** The page that begins somewhere in an array. */
-    Page(byte[] bytes, int start) {
+    public Page(byte[] bytes, int start) {
         this.bytes = bytes;
         this.start = start;
     }
 
     /** The array with this page, not a copy. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
@@ -44,24 +44,24 @@ final class Page {
         return buffer().getInt(start + position);
     }
 
-    long number() {
+    public long number() {
         return buffer().getLong(start);
     }
 
-    int type() {
+    public int type() {
         return buffer().getShort(start + 8);
     }
 
-    int count() {
+    public int count() {
         return Short.toUnsignedInt(buffer().getShort(start + 10));
     }
 
     /** Where the number of elements is in {@link #bytes}. */
-    int countStart() {
+    public int countStart() {
         return start + 10;
     }
 
-    int furtherPages() {
+    public int furtherPages() {
         return int32(12);
     }
 
@@ -70,37 +70,37 @@ final class Page {
     }
 
     /** The page of a branch's child. */
-    long childNumber(int index) {
+    public long childNumber(int index) {
         return buffer().getLong(start + element(index) + 8);
     }
 
-    boolean isBucket(int index) {
+    public boolean isBucket(int index) {
         return (int32(element(index)) & BUCKET) != 0;
     }
 
     /** Where the key of a leaf's element begins in {@link #bytes}. Its value follows it. */
-    int keyStart(int index) {
+    public int keyStart(int index) {
         return start + element(index) + int32(element(index) + 4);
     }
 
-    int keySize(int index) {
+    public int keySize(int index) {
         return int32(element(index) + 8);
     }
 
-    int valueSize(int index) {
+    public int valueSize(int index) {
         return int32(element(index) + 12);
     }
 
-    String name(int index) {
+    public String name(int index) {
         return new String(bytes, keyStart(index), keySize(index), StandardCharsets.UTF_8);
     }
 
     /** The root page of a bucket; zero if the bucket is {@linkplain #inlineBucket inside this page}. */
-    int bucketRoot(int index) {
+    public int bucketRoot(int index) {
         return Math.toIntExact(buffer().getLong(keyStart(index) + keySize(index)));
     }
 
-    Page inlineBucket(int index) {
+    public Page inlineBucket(int index) {
         return new Page(bytes, keyStart(index) + keySize(index) + BUCKET_HEADER);
     }
 }

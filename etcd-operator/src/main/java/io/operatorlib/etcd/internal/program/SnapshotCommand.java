@@ -1,7 +1,17 @@
-package io.operatorlib.etcd.internal.snapshot;
+package io.operatorlib.etcd.internal.program;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
+import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
+import io.operatorlib.etcd.internal.snapshot.Arguments;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.FetchCommand;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.Progress;
+import io.operatorlib.etcd.internal.snapshot.SaveCommand;
+import io.operatorlib.etcd.internal.snapshot.StoppedMember;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
@@ -27,6 +37,8 @@ import java.util.logging.Logger;
  * snapshot fetch --from TARGET --cluster NAMESPACE/NAME --into FILE
  * snapshot fetch --endpoints URL,URL --into FILE
  * snapshot list  --target TARGET --cluster NAMESPACE/NAME
+ * snapshot follow [options of save] [--port PORT]
+ * snapshot replay --from TARGET --cluster NAMESPACE/NAME --to latest|REVISION|TIME --into FILE
  * </pre>
  *
  * <p><b>Target.</b> {@code file:///PATH}, {@code s3://BUCKET/PREFIX}, {@code azblob://CONTAINER/PREFIX} or {@code
@@ -93,7 +105,8 @@ public final class SnapshotCommand {
         }
     }
 
-    static int run(
+    /** Runs the command with this environment and these outputs. */
+    public static int run(
             List<String> arguments,
             Map<String, String> environment,
             Progress progress,
@@ -132,6 +145,7 @@ public final class SnapshotCommand {
             case "save" -> SaveCommand.run(arguments, progress);
             case "fetch" -> FetchCommand.run(arguments, progress);
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
+            case "replay" -> ReplayCommand.run(arguments, progress);
             case "list" -> list(arguments, progress);
             default -> throw Arguments.usage("no such command: snapshot " + arguments.command());
         };
@@ -145,6 +159,11 @@ public final class SnapshotCommand {
                     .forEach(snapshot -> snapshots.add(snapshot.manifest().result(store, snapshot.key())));
             var result = new JsonObject();
             result.add("snapshots", snapshots);
+            result.add(
+                    "periods",
+                    new Gson()
+                            .toJsonTree(StoredChanges.list(store, arguments.cluster(), listing)
+                                    .periods()));
             listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
             return result;
         }

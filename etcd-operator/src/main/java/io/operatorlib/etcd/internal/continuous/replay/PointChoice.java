@@ -1,0 +1,185 @@
+package io.operatorlib.etcd.internal.continuous.replay;
+
+import io.operatorlib.etcd.internal.continuous.log.LogEntry;
+import io.operatorlib.etcd.internal.continuous.log.Period;
+import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the snapshot and the revision for a target. It never takes a nearby point instead: the failure lists those.
+ *
+ * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
+ */
+record PointChoice(StoredChanges stored, List<String> own, SegmentSource source) {
+    /** @param time at which the cluster had that revision; null if it is not known yet */
+    record Point(
+            Chain chain,
+            Snapshot base,
+            long revision,
+            @Nullable Instant time) {}
+
+    Point chooseLatest() {
+        var newest = SnapshotChoice.of(stored.listing(), own).orElseThrow();
+        var chain = stored.chains().stream()
+                .filter(any -> stored.snapshotsOf(any).anyMatch(newest::equals))
+                .findFirst()
+                .orElseThrow();
+        if (stored.segments().stream()
+                .anyMatch(any -> any.clusterId().equals(chain.clusterId()) && any.last() > chain.last())) {
+            throw new SnapshotException(
+                    Reason.TargetUnavailable,
+                    "the latest changes follow a gap, and no snapshot does. The last revision that can be restored is "
+                            + chain.last());
+        }
+        var time = chain.segments().stream()
+                .filter(any -> any.last() == chain.last() && any.from() != null)
+                .map(Segment::until)
+                .max(Comparator.naturalOrder());
+        return new Point(chain, newest, chain.last(), time.orElse(null));
+    }
+
+    Point choose(long revision) {
+        var chains = stored.chains();
+        var points = chains.stream()
+                .filter(chain -> chain.contains(revision))
+                .map(chain -> locate(chain, revision, null))
+                .toList();
+        if (points.isEmpty()) {
+            throw refuse(
+                    "revision " + revision,
+                    revision,
+                    chains.stream().flatMap(chain -> Stream.of(chain.first(), chain.last())),
+                    "");
+        }
+        return requireOne(points);
+    }
+
+    Point choose(Instant time) {
+        var points = stored.chains().stream()
+                .flatMap(chain -> chain.findTimedRuns().stream()
+                        .flatMap(run -> findRevision(run, time).stream())
+                        .filter(chain::contains)
+                        .map(revision -> locate(chain, revision, time))
+                        .findFirst()
+                        .stream())
+                .toList();
+        if (points.isEmpty()) {
+            var periods = stored.periods();
+            var ends = periods.stream()
+                    .flatMap(any -> Stream.concat(Stream.ofNullable(any.from()), Stream.ofNullable(any.until())));
+            throw refuse(time.toString(), time, ends.map(Instant::parse), describeUntimed(periods, time));
+        }
+        return requireOne(points);
+    }
+
+    /** The last revision that the uploader had seen at a time; empty if the time is outside the run. */
+    private Optional<Long> findRevision(List<Segment> run, Instant time) {
+        if (run.stream().allMatch(any -> any.until().isBefore(time))) {
+            return Optional.empty();
+        }
+        return run.stream()
+                .filter(any -> !Objects.requireNonNull(any.from()).isAfter(time))
+                .max(Comparator.comparing(Segment::until))
+                .map(segment -> {
+                    var revision = new AtomicLong(segment.last());
+                    if (segment.until().isAfter(time) && segment.after() < segment.last()) {
+                        source.read(segment, entry -> {
+                            if (entry instanceof LogEntry.Change change
+                                    && change.seenAt().isAfter(time)) {
+                                revision.accumulateAndGet(change.event().getKv().getModRevision() - 1, Math::min);
+                            }
+                        });
+                    }
+                    return revision.get();
+                });
+    }
+
+    /** A change of users takes no revision, so a snapshot from before the time is better than a later one of the same revision. */
+    private Point locate(Chain chain, long revision, @Nullable Instant time) {
+        var base = stored.snapshotsOf(chain)
+                .filter(any -> any.manifest().revision() <= revision)
+                .max(Comparator.comparing((Snapshot any) -> any.manifest().verified())
+                        .thenComparing(
+                                any -> time == null || !any.manifest().time().isAfter(time))
+                        .thenComparing(any -> any.manifest().time()))
+                .orElseThrow();
+        return new Point(chain, base, revision, time);
+    }
+
+    /** Another cluster of the same name is taken only if it is the only one, and ended before this one began. */
+    private Point requireOne(List<Point> points) {
+        var owned = points.stream().filter(point -> isOwn(point.base())).toList();
+        if (owned.size() == 1) {
+            return owned.get(0);
+        }
+        var first = points.get(0);
+        var end = first.chain().segments().stream()
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(first.base().manifest().time());
+        if (points.size() == 1
+                && stored.listing().snapshots().stream()
+                        .noneMatch(any -> isOwn(any) && any.manifest().time().isBefore(end))) {
+            return first;
+        }
+        throw new SnapshotException(
+                Reason.SnapshotAmbiguous,
+                "the snapshots are of different etcd clusters with the same name. Name the one to start from in the field snapshot: "
+                        + points.stream()
+                                .limit(8)
+                                .map(point -> Catalog.name(point.base().key()) + " (cluster ID "
+                                        + point.chain().clusterId() + ")")
+                                .collect(Collectors.joining("; ")));
+    }
+
+    private boolean isOwn(Snapshot snapshot) {
+        String uid = snapshot.manifest().clusterUid();
+        return own.contains(snapshot.manifest().clusterId()) || (uid != null && own.contains(uid));
+    }
+
+    /** Names the revisions without times that may be those of this time. */
+    private static String describeUntimed(List<Period> periods, Instant time) {
+        return periods.stream()
+                .takeWhile(
+                        any -> any.from() == null || Instant.parse(any.from()).isBefore(time))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.from() == null)
+                .map(last -> ". The times of " + last.describe() + " are unknown, but they can be restored by number")
+                .orElse("");
+    }
+
+    private <T extends Comparable<T>> SnapshotException refuse(
+            String what, T target, Stream<T> possible, String advice) {
+        var sorted = new TreeSet<>(possible.toList());
+        String nearest = Stream.concat(
+                        Stream.ofNullable(sorted.lower(target)), Stream.ofNullable(sorted.higher(target)))
+                .map(String::valueOf)
+                .collect(Collectors.joining(" and "));
+        return new SnapshotException(
+                Reason.TargetUnavailable,
+                what + " cannot be restored; "
+                        + (nearest.isEmpty()
+                                ? "no times are recorded, which needs schedule.continuous in the EtcdBackup. Restore a snapshot instead"
+                                : "the nearest that can: " + nearest)
+                        + advice
+                        + stored.listing()
+                                .passedOver()
+                                .map(text -> ". The listing " + text)
+                                .orElse(""));
+    }
+}

@@ -1,0 +1,184 @@
+package io.operatorlib.etcd.internal.continuous.replay;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.gson.JsonObject;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Arguments;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.FetchCommand;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.Progress;
+import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
+import io.operatorlib.etcd.internal.snapshot.content.ContentException;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import io.operatorlib.etcd.internal.snapshot.store.Target;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * {@code snapshot replay}.
+ *
+ * <p><b>Flow.</b> {@link PointChoice} finds a snapshot and a revision → the snapshot is fetched → {@link Replay} appends and proves
+ * the changes → {@link KeyHistory} writes an ordinary snapshot, which appears when it is complete.
+ *
+ * <p><b>Limits.</b> The folder of the result needs room for both snapshots and the changes between them.
+ */
+public final class ReplayCommand {
+    /** An uploader stores a segment each minute, even if nothing changes. */
+    private static final Duration UNTIL_NEXT_SEGMENT = Duration.ofSeconds(75);
+
+    /** And within this time after a change. */
+    private static final Duration UNTIL_CHANGE_IS_STORED = Duration.ofSeconds(15);
+
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private final Arguments arguments;
+    private final Progress progress;
+    private final SnapshotStore store;
+    private final SegmentSource source;
+    private final Optional<String> namedSnapshot;
+
+    private ReplayCommand(Arguments arguments, Progress progress, SnapshotStore store, Optional<String> namedSnapshot) {
+        this.arguments = arguments;
+        this.progress = progress;
+        this.store = store;
+        this.namedSnapshot = namedSnapshot;
+        source = SegmentSource.of(
+                store, Encoding.of(arguments.find("--keys").map(Path::of), Optional.empty()), progress);
+    }
+
+    public static JsonObject run(Arguments arguments, Progress progress) {
+        var into = Path.of(arguments.get("--into")).toAbsolutePath();
+        var from = arguments.target("--from");
+        var named = Optional.of(arguments.cluster() + "/" + from.name())
+                .filter(key -> Encoding.stripSuffix(key).endsWith(Manifest.SNAPSHOT)
+                        && arguments.get("--from").endsWith("/" + key));
+        String url = arguments.get("--from");
+        var target = named.map(key -> Target.parse(url.substring(0, url.length() - key.length())))
+                .orElse(from);
+        try (var store = target.open(arguments.store(progress))) {
+            var command = new ReplayCommand(arguments, progress, store, named);
+            return command.replay(command.choose(arguments.get("--to").strip()), into);
+        } catch (IOException | UncheckedIOException e) {
+            throw new SnapshotException(
+                    Reason.StoreUnavailable,
+                    "the replay failed in " + into.getParent()
+                            + ", which needs room for two snapshots and the changes between them: " + e,
+                    e);
+        } catch (ContentException e) {
+            throw new SnapshotException(
+                    Reason.NotASnapshot, "the snapshot cannot be replayed: it " + e.getMessage(), e);
+        }
+    }
+
+    private PointChoice.Point choose(String to) {
+        var own = arguments.list("--own");
+        if (to.equals("latest")) {
+            return new PointChoice(list(), own, source).chooseLatest();
+        }
+        if (to.matches("[0-9]{1,18}")) {
+            long revision = Long.parseLong(to);
+            return new PointChoice(await(segment -> segment.last() >= revision, UNTIL_CHANGE_IS_STORED), own, source)
+                    .choose(revision);
+        }
+        var time = parseTime(to);
+        var patience = time.isAfter(Instant.now().plus(UNTIL_CHANGE_IS_STORED)) ? Duration.ZERO : UNTIL_NEXT_SEGMENT;
+        return new PointChoice(await(segment -> !segment.until().isBefore(time), patience), own, source).choose(time);
+    }
+
+    private static Instant parseTime(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeParseException e) {
+            throw Arguments.usage(
+                    "--to is latest, a revision, or a time with its zone such as 2026-12-24T14:07:30Z, not \"" + text
+                            + "\"");
+        }
+    }
+
+    /** Gives a running uploader the time to store a target that has only just passed. */
+    private StoredChanges await(Predicate<Segment> reachesTarget, Duration patience) {
+        var end = Instant.now().plus(patience);
+        while (true) {
+            var stored = list();
+            var now = Instant.now();
+            boolean running = stored.segments().stream()
+                    .anyMatch(any -> any.until().plus(UNTIL_NEXT_SEGMENT).isAfter(now));
+            if (!running || !now.isBefore(end) || stored.segments().stream().anyMatch(reachesTarget)) {
+                return stored;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+            progress.check();
+        }
+    }
+
+    private StoredChanges list() {
+        var all = new Catalog(store, arguments.cluster()).list();
+        var listing = namedSnapshot
+                .map(key -> new Catalog.Listing(
+                        all.snapshots().stream()
+                                .filter(any -> any.key().equals(key))
+                                .toList(),
+                        List.of(),
+                        List.of()))
+                .or(() -> arguments.find("--owner").map(owner -> SnapshotChoice.limitTo(owner, all)))
+                .orElse(all);
+        if (listing.snapshots().isEmpty()) {
+            throw new SnapshotException(
+                    Reason.SnapshotMissing,
+                    "there is no snapshot of " + arguments.cluster() + " at " + arguments.get("--from")
+                            + all.passedOver()
+                                    .map(text -> ": " + text)
+                                    .orElse("; correct the path, or the name of the cluster or of the snapshot"));
+        }
+        return new StoredChanges(
+                listing,
+                StoredChanges.list(store, arguments.cluster(), namedSnapshot.isPresent() ? all : listing)
+                        .segments());
+    }
+
+    private JsonObject replay(PointChoice.Point point, Path into) throws IOException {
+        var scratch =
+                Files.createTempDirectory(Files.createDirectories(Objects.requireNonNull(into.getParent())), ".replay");
+        try {
+            var base = scratch.resolve("base.db");
+            var result = FetchCommand.run(
+                    arguments.with("--from", store.url(point.base().key())).with("--into", base.toString()), progress);
+            try (var snapshot = new DatabaseReader(base);
+                    var history = new KeyHistory(snapshot, scratch)) {
+                var replayed = Replay.run(point, history, source);
+                var file = scratch.resolve("replayed.db");
+                history.writeSnapshot(point.revision(), file);
+                progress.check();
+                Files.move(file, into, StandardCopyOption.ATOMIC_MOVE);
+                result.addProperty("revision", point.revision());
+                Optional.ofNullable(replayed.time())
+                        .ifPresent(time -> result.addProperty("restoredTo", time.toString()));
+                if (replayed.provenRevision() > 0) {
+                    result.addProperty("provenRevision", replayed.provenRevision());
+                }
+                result.addProperty("verified", replayed.provenRevision() == point.revision());
+                result.addProperty("verification", replayed.verification());
+                return result;
+            }
+        } finally {
+            MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.operatorlib.etcd.internal.continuous.replay;
+
+import io.operatorlib.etcd.internal.continuous.log.Period;
+import io.operatorlib.etcd.internal.continuous.log.Periods;
+import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The snapshots and the segments of one cluster in a store, as they were listed. */
+public record StoredChanges(Catalog.Listing listing, List<Segment> segments) {
+    /** Lists the segments of all backups that have a snapshot in the listing. */
+    public static StoredChanges list(SnapshotStore store, String cluster, Catalog.Listing listing) {
+        return new StoredChanges(
+                listing,
+                listing.snapshots().stream()
+                        .flatMap(snapshot ->
+                                Stream.ofNullable(snapshot.manifest().owner()))
+                        .map(owner -> Segment.folderOf(cluster, owner))
+                        .distinct()
+                        .flatMap(folder -> store.list(folder).stream())
+                        .flatMap(item -> Segment.parse(item.key()).stream())
+                        .toList());
+    }
+
+    public List<Period> periods() {
+        return Periods.of(bases(), segments);
+    }
+
+    List<Chain> chains() {
+        return Periods.findChains(bases(), segments);
+    }
+
+    private List<Periods.Base> bases() {
+        return listing.snapshots().stream()
+                .map(Snapshot::manifest)
+                .map(manifest -> new Periods.Base(manifest.clusterId(), manifest.revision()))
+                .toList();
+    }
+
+    /** The snapshots of a chain, the newest first. */
+    Stream<Snapshot> snapshotsOf(Chain chain) {
+        return listing.snapshots().stream()
+                .filter(any -> any.manifest().clusterId().equals(chain.clusterId())
+                        && chain.contains(any.manifest().revision()));
+    }
+}

@@ -27,6 +27,36 @@ class PagesTest {
     /** The README promises an operator of fewer lines than this. */
     private static final int LINES_OF_A_WHOLE_OPERATOR = 45;
 
+    /** A new feature makes room for its text, so that the manual stays short enough to keep true. */
+    private static final int MAX_WORDS = 112_000;
+
+    /** Readers skip warnings if there are many. */
+    private static final int MAX_WARNING_BOXES = 15;
+
+    @Test
+    void theManualStaysWithinItsWordLimit() throws IOException {
+        assertThat(countInManual(Pattern.compile("\\S+")))
+                .as("words in docs, as wc counts them: state each fact once, and link to it")
+                .isBetween(1, MAX_WORDS);
+    }
+
+    @Test
+    void theManualStaysWithinItsLimitOfWarningBoxes() throws IOException {
+        assertThat(countInManual(Pattern.compile("(?i)> *\\[!(WARNING|CAUTION|IMPORTANT)]")))
+                .as("warning boxes in docs: remove a trap from the product instead of describing it")
+                .isBetween(1, MAX_WARNING_BOXES);
+    }
+
+    private static int countInManual(Pattern pattern) throws IOException {
+        int count = 0;
+        for (Path page : files(".md")) {
+            if (page.startsWith(Checkout.file("docs"))) {
+                count += (int) pattern.matcher(Files.readString(page)).results().count();
+            }
+        }
+        return count;
+    }
+
     @Test
     void everyJavaBlockOfAPageIsARegionOfACompiledFile() throws IOException {
         var regions = new ArrayList<String>();

@@ -74,6 +74,7 @@ final class AdmissionPoliciesIT {
                 "options: {autoCompactionMode: revision, autoCompactionRetention: '1000'} | no volumes",
                 VOLUMES + " | keeps all history",
                 VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: '0'} | keeps all history",
+                SAFE + ", disruptionBudget: {enabled: false} | evict all members",
                 SAFE + ", authentication: {enabled: true} | plain text",
                 SAFE + ", userSecret: root, tls: {clients: Optional} | plain text",
                 SAFE + ", tls: {clients: Required, requireClientCertificate: false} | any client",

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A folder, usually on a mounted volume claim. An object is written under another name, synchronized with the disk, and then
@@ -33,9 +34,21 @@ public final class FolderStore implements SnapshotStore {
     private static final long FULL = 1 << 20;
 
     private final Path root;
+    private final boolean shared;
 
+    /** A folder of one writer, whose next attempt overwrites what a killed one has left. */
     public FolderStore(Path root) {
+        this(root, false);
+    }
+
+    private FolderStore(Path root, boolean shared) {
         this.root = root;
+        this.shared = shared;
+    }
+
+    /** A folder in which several processes may write the same object at once. */
+    public static FolderStore shared(Path root) {
+        return new FolderStore(root, true);
     }
 
     private Path path(String key) {
@@ -44,7 +57,7 @@ public final class FolderStore implements SnapshotStore {
 
     @Override
     public Upload create(String key) {
-        var part = path(key + UNFINISHED);
+        var part = path(key + (shared ? "." + UUID.randomUUID() : "") + UNFINISHED);
         try {
             Files.createDirectories(part.getParent());
             return new FileUpload(
@@ -169,10 +182,14 @@ public final class FolderStore implements SnapshotStore {
         var items = new ArrayList<Item>();
         try (var files = Files.newDirectoryStream(path(folder), Files::isRegularFile)) {
             for (Path file : files) {
-                items.add(new Item(
-                        folder + "/" + file.getFileName(),
-                        Files.size(file),
-                        Files.getLastModifiedTime(file).toInstant()));
+                try {
+                    items.add(new Item(
+                            folder + "/" + file.getFileName(),
+                            Files.size(file),
+                            Files.getLastModifiedTime(file).toInstant()));
+                } catch (NoSuchFileException e) {
+                    // another process has just renamed or deleted it
+                }
             }
         } catch (NoSuchFileException e) {
             return List.of(); // nothing was stored yet

@@ -76,7 +76,7 @@ public record Target(String scheme, String bucket, String path) {
                 new S3Access(options).keys().isPresent() && !options.workloadIdentity()
                         ? new S3Store(this, options.withDefaultEndpoint(GoogleStore.ENDPOINT))
                         : new GoogleStore(this, options.withDefaultEndpoint(GoogleStore.ENDPOINT));
-            default -> new FolderStore(Path.of(path));
+            default -> FolderStore.shared(Path.of(path));
         };
     }
 }

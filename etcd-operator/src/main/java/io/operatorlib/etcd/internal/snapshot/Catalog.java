@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.common.collect.Lists;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -18,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The snapshots of one cluster in a store. */
 public final class Catalog {
@@ -34,6 +38,12 @@ public final class Catalog {
     /** After these, no other object can be read either. */
     private static final Set<Reason> OF_ALL_OBJECTS =
             EnumSet.of(Reason.Timeout, Reason.Interrupted, Reason.WrongCredentials, Reason.StoreUnavailable);
+
+    /**
+     * The content of NAME.db beside an encoded file. Earlier releases see only that ending: with it they find a manifest that is too
+     * new, and stop; without it they would restore an older snapshot, or start empty. It is known by its size, so it must not change.
+     */
+    static final String PLACEHOLDER = "The snapshot is the file of this name that also ends with .gz or .age.\n";
 
     private final SnapshotStore store;
     private final String cluster;
@@ -67,9 +77,9 @@ public final class Catalog {
                 + Manifest.SNAPSHOT;
     }
 
-    /** The name by which a user chooses a snapshot. */
+    /** The name by which a user chooses a snapshot. It ends with {@code .db}, however the file is encoded. */
     public static String name(String key) {
-        return key.substring(key.lastIndexOf('/') + 1);
+        return Encoding.stripSuffix(key.substring(key.lastIndexOf('/') + 1));
     }
 
     public Catalog(SnapshotStore store, String cluster) {
@@ -79,22 +89,32 @@ public final class Catalog {
 
     public Listing list() {
         var keys = new TreeSet<String>();
-        store.list(cluster).forEach(item -> keys.add(item.key()));
+        store.list(cluster).stream().filter(item -> !isPlaceholder(item)).forEach(item -> keys.add(item.key()));
         var listing = new Listing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (String key : keys.descendingSet()) {
-            if (key.endsWith(Manifest.SNAPSHOT) && keys.contains(Manifest.keyOf(key))) {
+            if (Manifest.isSnapshot(key) && keys.contains(Manifest.keyOf(key))) {
                 read(key, listing);
-            } else if (key.endsWith(Manifest.SNAPSHOT)) {
+            } else if (Manifest.isSnapshot(key)) {
                 listing.withoutManifest().add(key);
             }
         }
         return listing;
     }
 
+    private static boolean isPlaceholder(SnapshotStore.Item item) {
+        return item.size() == PLACEHOLDER.length() && item.key().endsWith(Manifest.SNAPSHOT);
+    }
+
     private void read(String key, Listing listing) {
         var name = Manifest.keyOf(key);
         try {
-            store.get(name).ifPresent(json -> listing.snapshots().add(new Snapshot(key, Manifest.parse(name, json))));
+            store.get(name).map(json -> Manifest.parse(name, json)).ifPresent(manifest -> {
+                if (key.endsWith(Manifest.SNAPSHOT + manifest.suffix())) {
+                    listing.snapshots().add(new Snapshot(key, manifest));
+                } else {
+                    listing.withoutManifest().add(key); // a user has packed or unpacked the file
+                }
+            });
         } catch (SnapshotException e) {
             if (OF_ALL_OBJECTS.contains(e.reason()) && !answers(listing)) {
                 throw e;
@@ -111,28 +131,32 @@ public final class Catalog {
 
     /**
      * Deletes old snapshots that have the owner and the etcd cluster of the one just saved. It keeps that one, the newest ones, and
-     * the newest verified one.
+     * the newest verified one. An extra snapshot does not count: it goes when enough others are kept, and all of them are newer.
      *
      * @return how many were deleted
      */
     public int prune(Listing listing, Snapshot saved, int keep) {
-        boolean verified = saved.manifest().verified();
-        int kept = 1;
-        var surplus = new ArrayList<Snapshot>();
-        for (var snapshot : listing.snapshots()) {
-            var manifest = snapshot.manifest();
-            if (snapshot.key().equals(saved.key())
-                    || !manifest.clusterId().equals(saved.manifest().clusterId())
-                    || !Objects.equals(manifest.owner(), saved.manifest().owner())) {
-                continue;
-            }
-            if (kept < keep || (!verified && manifest.verified())) {
-                kept++;
-                verified |= manifest.verified();
-                continue;
-            }
-            surplus.add(snapshot);
+        var own = new ArrayList<>(List.of(saved));
+        listing.snapshots().stream()
+                .filter(any -> !any.key().equals(saved.key())
+                        && any.manifest().clusterId().equals(saved.manifest().clusterId())
+                        && Objects.equals(
+                                any.manifest().owner(), saved.manifest().owner()))
+                .forEach(own::add);
+        var counted = own.stream().filter(any -> !any.manifest().isExtra()).toList();
+        if (counted.size() < keep) {
+            return 0;
         }
+        var kept = new TreeSet<>(Set.of(saved.key()));
+        counted.stream().limit(keep).forEach(any -> kept.add(any.key()));
+        Stream.concat(counted.stream(), own.stream())
+                .filter(any -> any.manifest().verified())
+                .findFirst()
+                .ifPresent(any -> kept.add(any.key()));
+        var surplus = own.stream()
+                .filter(any ->
+                        any.manifest().isExtra() ? any.key().compareTo(kept.first()) < 0 : !kept.contains(any.key()))
+                .toList();
         deleteAll(surplus);
         return surplus.size();
     }
@@ -167,6 +191,9 @@ public final class Catalog {
             }
             throw e;
         }
+        if (snapshot.manifest().encoding() != null) {
+            store.delete(Encoding.stripSuffix(snapshot.key()));
+        }
     }
 
     /** Deletes what killed processes left behind. */
@@ -183,11 +210,21 @@ public final class Catalog {
         var items = store.list(cluster);
         var keys = new HashSet<String>();
         items.forEach(item -> keys.add(item.key()));
-        for (var item : items) {
-            String name = item.key().substring(cluster.length() + 1);
-            if (NAME.matcher(name).matches()
-                    && !keys.contains(Manifest.keyOf(item.key()))
-                    && item.modified().isBefore(before)) {
+        var placeholders = items.stream()
+                .filter(Catalog::isPlaceholder)
+                .map(SnapshotStore.Item::key)
+                .collect(Collectors.toSet());
+        var recent = items.stream()
+                .filter(item -> !item.modified().isBefore(before))
+                .map(item -> Encoding.stripSuffix(item.key()))
+                .collect(Collectors.toSet());
+        for (var item : Lists.reverse(items)) { // a file before its placeholder
+            String plain = Encoding.stripSuffix(item.key());
+            // an encoded file without a placeholder is a copy that a user has made
+            if (NAME.matcher(name(plain)).matches()
+                    && (plain.equals(item.key()) || placeholders.contains(plain))
+                    && !keys.contains(Manifest.keyOf(plain))
+                    && !recent.contains(plain)) {
                 store.delete(item.key());
             }
         }

@@ -4,15 +4,21 @@ import com.google.gson.JsonObject;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
 import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import io.operatorlib.etcd.internal.snapshot.store.Target;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +61,7 @@ public final class FetchCommand {
         }
         String url = arguments.get("--from");
         String below = "/" + cluster.get() + "/" + from.name();
-        if (from.name().endsWith(Manifest.SNAPSHOT)) {
+        if (Manifest.isSnapshot(from.name())) {
             try {
                 return object(arguments, progress, from, into);
             } catch (SnapshotException e) {
@@ -89,8 +95,11 @@ public final class FetchCommand {
                     .limit(MOST_NAMES)
                     .map(any -> Catalog.name(any.key()))
                     .toList();
-            String advice = listing.withoutManifest().contains(key)
-                    ? " that has a manifest; to restore the file without one, name it in the field file: " + key
+            var file = listing.withoutManifest().stream()
+                    .filter(any -> Catalog.name(any).equals(Catalog.name(key)))
+                    .findFirst();
+            String advice = file.isPresent()
+                    ? " that has a manifest; to restore the file without one, name it in the field file: " + file.get()
                     : names.isEmpty()
                             ? ", and no other one; correct the path, or the name of the cluster whose snapshot it is"
                             : "; the newest ones are " + String.join(", ", names);
@@ -180,8 +189,12 @@ public final class FetchCommand {
                         item.key().equals(cluster + MARKER) && item.modified().isAfter(oldest));
     }
 
-    private JsonObject fetch(String key, Path into) {
-        var manifest = manifest(key).orElse(null);
+    private JsonObject fetch(String named, Path into) {
+        var manifest = manifest(named).orElse(null);
+        // NAME.db names a snapshot however it is encoded
+        String key = manifest != null && named.endsWith(Manifest.SNAPSHOT) && !arguments.has("--without-manifest")
+                ? named + manifest.suffix()
+                : named;
         if (manifest != null) {
             check(key, manifest);
         }
@@ -201,7 +214,7 @@ public final class FetchCommand {
     }
 
     private Optional<Manifest> manifest(String key) {
-        if (!key.endsWith(Manifest.SNAPSHOT)) {
+        if (!Manifest.isSnapshot(key)) {
             return withoutManifest(key);
         }
         String name = Manifest.keyOf(key);
@@ -226,7 +239,7 @@ public final class FetchCommand {
                     Reason.AnotherCluster,
                     store.url(key) + " is a snapshot of " + manifest.cluster() + ", not of " + arguments.cluster()
                             + "; if you have moved it there, name it in the field file: " + arguments.cluster() + "/"
-                            + Catalog.name(key));
+                            + Catalog.name(key) + manifest.suffix());
         }
         var newest = arguments.find("--max-version");
         if (newest.isPresent() && compare(manifest.version(), newest.get()) > 0) {
@@ -267,11 +280,56 @@ public final class FetchCommand {
         }
     }
 
+    private InputStream decode(String url, @Nullable Manifest manifest, BufferedInputStream stored) throws IOException {
+        var first = new byte[Catalog.PLACEHOLDER.length()];
+        stored.mark(first.length);
+        var text = new String(first, 0, stored.readNBytes(first, 0, first.length), StandardCharsets.US_ASCII);
+        stored.reset();
+        if (manifest == null && PageIndex.isBeginning(first)) {
+            return stored; // another program may give a plain snapshot any name
+        }
+        if (text.equals(Catalog.PLACEHOLDER)) {
+            throw new SnapshotException(
+                    Reason.NotASnapshot,
+                    url + " is a placeholder; name the file beside it, which also ends with .gz or .age");
+        }
+        if (Encoding.isEncrypted(url)) {
+            return readKeys(url, manifest == null ? List.of() : manifest.keys()).decode(url, stored);
+        }
+        if (text.startsWith("age-encryption.org/")) {
+            throw new SnapshotException(
+                    Reason.NotASnapshot,
+                    url + " is encrypted; give it the ending .age, or .gz.age if it is compressed too");
+        }
+        return Encoding.of(Optional.empty(), Optional.empty()).decode(url, stored);
+    }
+
+    /** Only an encrypted file makes the keys be read: a lost Secret must not prevent the restore of a plain one. */
+    private Encoding readKeys(String url, List<String> needed) {
+        Encoding encoding;
+        try {
+            encoding = Encoding.of(arguments.find("--keys").map(Path::of), Optional.empty());
+        } catch (SnapshotException e) {
+            throw needed.isEmpty()
+                    ? e
+                    : new SnapshotException(
+                            e.reason(),
+                            url + " needs the private key of " + String.join(" or ", needed) + ", but "
+                                    + e.getMessage(),
+                            e);
+        }
+        if (!needed.isEmpty() && Collections.disjoint(needed, encoding.keys())) {
+            throw encoding.keyMissing(url, needed);
+        }
+        return encoding;
+    }
+
     private PageIndex download(String key, @Nullable Manifest manifest, Path into) {
         var digest = new SnapshotDigest();
         var index = new PageIndex();
         String url = store.url(key);
-        try (var in = store.open(key);
+        try (var stored = new BufferedInputStream(store.open(key));
+                var in = decode(url, manifest, stored);
                 var file = new FolderStore(
                                 Objects.requireNonNull(into.toAbsolutePath().getParent()))
                         .create(String.valueOf(into.getFileName()))) {
@@ -280,6 +338,12 @@ public final class FetchCommand {
                 progress.check();
                 digest.update(buffer, 0, read);
                 index.update(buffer, 0, read);
+                if (manifest != null && digest.size() > manifest.sizeBytes()) { // a small file can unpack to any size
+                    throw new SnapshotException(
+                            Reason.Damaged,
+                            url + " has more than the " + manifest.sizeBytes()
+                                    + " bytes that its manifest says; choose another snapshot");
+                }
                 file.write(buffer, 0, read);
             }
             if (manifest == null && digest.size() == 0) { // some stores have an empty object for a folder

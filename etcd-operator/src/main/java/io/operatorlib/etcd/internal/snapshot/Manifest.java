@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -11,6 +12,7 @@ import io.operatorlib.etcd.internal.snapshot.store.Target;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster namespace, a slash, and name of the cluster
  * @param clusterId etcd's ID of the cluster, hexadecimal; a new or restored cluster of the same name has another one
  * @param takenAt when the snapshot began, in UTC
- * @param sizeBytes the size of the file
- * @param sha256 the hash of the file, hexadecimal
+ * @param sizeBytes the size of the snapshot before any compression or encryption
+ * @param sha256 the hash of the same bytes, hexadecimal
  * @param revision that of the last change in the snapshot
  * @param version that of the etcd member it is from
  * @param verified whether the stored file was read back and has the content of the living cluster
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param resource the EtcdCluster, as it was when the snapshot began
  * @param owner the backup that took it, whose retention alone may delete it; null if an earlier release stored it
  * @param clusterUid the UID of the EtcdCluster, which a restore does not change; null if it is not known
+ * @param encoding null if the file is a plain snapshot
+ * @param extra true if it was taken outside the schedule, and does not count for {@code --keep}; otherwise null
  */
 public record Manifest(
         int format,
@@ -45,8 +49,14 @@ public record Manifest(
         String verification,
         @Nullable JsonObject resource,
         @Nullable String owner,
-        @Nullable String clusterUid) {
-    public static final int FORMAT = 1;
+        @Nullable String clusterUid,
+        @Nullable Encoded encoding,
+        @Nullable Boolean extra) {
+    /** That of an encoded snapshot. */
+    public static final int FORMAT = 2;
+
+    /** That of a plain snapshot, which all releases read. */
+    public static final int PLAIN_FORMAT = 1;
 
     /** The ending of a manifest's name, where the snapshot has {@link #SNAPSHOT}. */
     public static final String ENDING = ".json";
@@ -56,8 +66,21 @@ public record Manifest(
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create();
 
+    /**
+     * How the file is compressed or encrypted.
+     *
+     * @param suffix what follows {@link #SNAPSHOT} in its name
+     * @param keys the public keys, each of which opens it
+     */
+    public record Encoded(String suffix, long storedBytes, List<String> keys) {}
+
+    /** Tells whether a key or URL ends like that of a plain or encoded snapshot. */
+    public static boolean isSnapshot(String key) {
+        return Encoding.stripSuffix(key).endsWith(SNAPSHOT);
+    }
+
     public static String keyOf(String snapshot) {
-        return snapshot.substring(0, snapshot.length() - SNAPSHOT.length()) + ENDING;
+        return snapshot.substring(0, snapshot.lastIndexOf(SNAPSHOT)) + ENDING;
     }
 
     public static Manifest parse(String key, byte[] json) {
@@ -77,6 +100,8 @@ public record Manifest(
             Objects.requireNonNull(manifest.clusterId);
             Objects.requireNonNull(manifest.version);
             Objects.requireNonNull(manifest.time());
+            Objects.requireNonNull(manifest.suffix());
+            manifest.keys().forEach(Objects::requireNonNull);
             return manifest;
         } catch (JsonParseException
                 | NullPointerException
@@ -90,6 +115,19 @@ public record Manifest(
 
     public Instant time() {
         return Instant.parse(takenAt);
+    }
+
+    /** The public keys; none if the snapshot is not encrypted. */
+    public List<String> keys() {
+        return encoding == null ? List.of() : encoding.keys();
+    }
+
+    String suffix() {
+        return encoding == null ? "" : encoding.suffix();
+    }
+
+    public boolean isExtra() {
+        return Boolean.TRUE.equals(extra);
     }
 
     public byte[] json() {
@@ -113,6 +151,15 @@ public record Manifest(
         result.addProperty("verification", verification);
         if (owner != null) {
             result.addProperty("owner", owner);
+        }
+        if (encoding != null) {
+            result.addProperty("storedBytes", encoding.storedBytes());
+        }
+        if (!keys().isEmpty()) {
+            result.add("keys", GSON.toJsonTree(keys()));
+        }
+        if (isExtra()) {
+            result.addProperty("extra", true);
         }
         return result;
     }

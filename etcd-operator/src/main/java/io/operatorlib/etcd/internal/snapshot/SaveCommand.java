@@ -1,26 +1,31 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.common.io.CountingOutputStream;
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
 import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code snapshot save}.
  *
- * <p><b>Flow.</b> The snapshot streams from etcd to the store. Then it is read back and compared, with its hash and with the
+ * <p><b>Flow.</b> The snapshot streams from etcd through its encoding to the store. Then it is read back and compared, with its hash and with the
  * members; if a compaction or a corrupt member prevents that, it is taken again. Then its manifest is written, and only then are older snapshots deleted,
  * unless the store is full.
  *
@@ -36,12 +41,15 @@ public final class SaveCommand {
 
     private final Arguments arguments;
     private final SnapshotStore store;
+    private final Encoding encoding;
     private final EtcdSource etcd;
     private final Progress progress;
 
-    private SaveCommand(Arguments arguments, SnapshotStore store, EtcdSource etcd, Progress progress) {
+    private SaveCommand(
+            Arguments arguments, SnapshotStore store, Encoding encoding, EtcdSource etcd, Progress progress) {
         this.arguments = arguments;
         this.store = store;
+        this.encoding = encoding;
         this.etcd = etcd;
         this.progress = progress;
     }
@@ -52,34 +60,55 @@ public final class SaveCommand {
         var maxAge = arguments.number("--max-age-days");
         var resource = arguments.find("--resource").map(SaveCommand::read).orElse(null);
         var endpoints = arguments.endpoints();
+        var encoding = Encoding.of(arguments.find("--keys").map(Path::of), arguments.find("--compression"));
         NetworkWait.until(endpoints, arguments.environment());
         try (var store = arguments.target("--target").open(arguments.store(progress));
                 var etcd = EtcdSource.open(endpoints, new EtcdAccess(arguments.environment()))) {
-            var saved = new SaveCommand(arguments, store, etcd, progress).saveMakingRoom(resource);
+            var command = new SaveCommand(arguments, store, encoding, etcd, progress);
+            var saved = command.saveMakingRoom(resource);
             var result = saved.manifest().result(store, saved.key());
-            var catalog = new Catalog(store, cluster);
             // the snapshot itself is good, whatever fails from here on
-            try {
-                if (keep.isPresent()) {
-                    var listing = catalog.list();
-                    listing.passedOver().ifPresent(text -> warn(result, text));
-                    catalog.prune(listing, saved, keep.getAsInt());
-                }
-                maxAge.ifPresent(days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"))
-                        .run(store, saved));
-                if (keep.isPresent() || maxAge.isPresent()) {
-                    store.deletionWarning().ifPresent(text -> warn(result, text));
-                }
-            } catch (SnapshotException e) {
-                result.addProperty("retentionFailure", e.getMessage());
-                return result;
-            }
-            try {
-                catalog.deleteAbandoned(saved.manifest().time());
-            } catch (SnapshotException e) {
-                warn(result, "what interrupted uploads left was not deleted: " + e.getMessage());
+            command.deleteOld(new Catalog(store, cluster), saved, keep, maxAge, result);
+            if (!encoding.keys().isEmpty()) {
+                command.reportKeys(saved.manifest(), result);
             }
             return result;
+        }
+    }
+
+    private void deleteOld(
+            Catalog catalog, Catalog.Snapshot saved, OptionalInt keep, OptionalInt maxAge, JsonObject result) {
+        try {
+            if (keep.isPresent()) {
+                var listing = catalog.list();
+                listing.passedOver().ifPresent(text -> warn(result, text));
+                catalog.prune(listing, saved, keep.getAsInt());
+            }
+            maxAge.ifPresent(days ->
+                    new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare")).run(store, saved));
+            if (keep.isPresent() || maxAge.isPresent()) {
+                store.deletionWarning().ifPresent(text -> warn(result, text));
+            }
+        } catch (SnapshotException e) {
+            result.addProperty("retentionFailure", e.getMessage());
+            return;
+        }
+        try {
+            catalog.deleteAbandoned(saved.manifest().time());
+        } catch (SnapshotException e) {
+            warn(result, "what interrupted uploads left was not deleted: " + e.getMessage());
+        }
+    }
+
+    private void reportKeys(Manifest saved, JsonObject result) {
+        var gson = new Gson();
+        try {
+            var needs = KeyNeeds.find(store, saved);
+            result.add("neededKeys", gson.toJsonTree(needs.needed()));
+            result.add("missingKeys", gson.toJsonTree(needs.missing()));
+        } catch (SnapshotException e) {
+            result.add("neededKeys", gson.toJsonTree(saved.keys()));
+            warn(result, "all keys count as needed, because the snapshots cannot be listed: " + e.getMessage());
         }
     }
 
@@ -136,41 +165,31 @@ public final class SaveCommand {
 
     private Catalog.Snapshot save(EtcdMember member, @Nullable JsonObject resource, int attempts) {
         var takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        String key = Catalog.newKey(arguments.cluster(), takenAt);
-        var digest = new SnapshotDigest();
-        var index = new PageIndex();
-        String sha256;
-        try (var upload = store.create(key)) {
-            member.snapshot(progress, piece -> {
-                digest.update(piece, 0, piece.length);
-                index.update(piece, 0, piece.length);
-                upload.write(piece, 0, piece.length);
-            });
-            sha256 = digest.finish("what " + member.endpoint() + " sent");
-            upload.complete();
-        } catch (ContentException e) {
-            throw notADatabase(member, e);
-        }
+        String key = Catalog.newKey(arguments.cluster(), takenAt) + encoding.suffix();
+        var sent = upload(member, key);
         EtcdMember next;
         try {
-            var keys = KeyTree.read(index, (offset, length) -> store.read(key, offset, length));
-            var verification = new Verification(store, etcd, progress).verify(key, digest.size(), sha256, keys, member);
+            var keys = readTree(key, sent.index());
+            var verification = new Verification(store, encoding, etcd, progress)
+                    .verify(key, sent.size(), sent.sha256(), keys, member);
             next = verification.again();
             if (next == null || attempts == 1) {
                 var manifest = new Manifest(
-                        Manifest.FORMAT,
+                        isPlain() ? Manifest.PLAIN_FORMAT : Manifest.FORMAT,
                         arguments.cluster(),
                         member.clusterId(),
                         takenAt.toString(),
-                        digest.size(),
-                        sha256,
+                        sent.size(),
+                        sent.sha256(),
                         keys.revision(),
                         member.status().getVersion(),
                         verification.verified(),
                         verification.explanation(),
                         resource,
                         owner(),
-                        arguments.find("--cluster-uid").orElse(null));
+                        arguments.find("--cluster-uid").orElse(null),
+                        isPlain() ? null : new Manifest.Encoded(encoding.suffix(), sent.storedBytes(), encoding.keys()),
+                        arguments.has("--extra") ? true : null);
                 progress.check();
                 store.put(Manifest.keyOf(key), manifest.json());
                 return new Catalog.Snapshot(key, manifest);
@@ -187,6 +206,62 @@ public final class SaveCommand {
         return save(next, resource, attempts - 1);
     }
 
+    private boolean isPlain() {
+        return encoding.suffix().isEmpty();
+    }
+
+    private record Sent(PageIndex index, long size, String sha256, long storedBytes) {}
+
+    private Sent upload(EtcdMember member, String key) {
+        var digest = new SnapshotDigest();
+        var index = new PageIndex();
+        try (var upload = store.create(key)) {
+            var stored = new CountingOutputStream(upload.asStream());
+            var out = encoding.encode(stored); // not closed after a failure, which would write to the failed upload
+            member.snapshot(progress, piece -> {
+                digest.update(piece, 0, piece.length);
+                index.update(piece, 0, piece.length);
+                try {
+                    out.write(piece);
+                } catch (IOException e) {
+                    throw store.failed(e);
+                }
+            });
+            String sha256 = digest.finish("what " + member.endpoint() + " sent");
+            out.close();
+            complete(upload, key);
+            return new Sent(index, digest.size(), sha256, stored.getCount());
+        } catch (ContentException e) {
+            throw notADatabase(member, e);
+        } catch (IOException e) {
+            throw store.failed(e);
+        }
+    }
+
+    /** The placeholder comes first, because it marks an encoded file as one to delete if this process is killed. */
+    private void complete(SnapshotStore.Upload upload, String key) {
+        if (isPlain()) {
+            upload.complete();
+            return;
+        }
+        store.put(Encoding.stripSuffix(key), Catalog.PLACEHOLDER.getBytes(StandardCharsets.UTF_8));
+        try {
+            upload.complete();
+        } catch (SnapshotException e) {
+            discard(key);
+            throw e;
+        }
+    }
+
+    private KeyTree readTree(String key, PageIndex index) {
+        if (isPlain()) {
+            return KeyTree.read(index, (offset, length) -> store.read(key, offset, length));
+        }
+        try (var file = new EncodedSnapshot(store, key, encoding, progress)) {
+            return file.readTree(index);
+        }
+    }
+
     private static SnapshotException notADatabase(EtcdMember member, ContentException e) {
         return new SnapshotException(
                 Reason.NotASnapshot,
@@ -198,6 +273,9 @@ public final class SaveCommand {
     private void discard(String key) {
         try {
             store.delete(key);
+            if (!isPlain()) {
+                store.delete(Encoding.stripSuffix(key));
+            }
         } catch (SnapshotException e) {
             System.err.println("a later snapshot deletes " + store.url(key) + ": " + e.getMessage());
         }

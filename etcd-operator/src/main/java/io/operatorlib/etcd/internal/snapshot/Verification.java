@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.snapshot;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Proves that a stored snapshot is good: it is read back from the store, its hash is right, and its keys have the same hash as
  * those of a majority of the voting members at the same revision.
  */
-record Verification(SnapshotStore store, EtcdSource etcd, Progress progress) {
+record Verification(SnapshotStore store, Encoding encoding, EtcdSource etcd, Progress progress) {
     private static final int BUFFER = 1 << 16;
 
     /**
@@ -106,7 +107,7 @@ record Verification(SnapshotStore store, EtcdSource etcd, Progress progress) {
         var digest = new SnapshotDigest();
         var reading = content;
         String problem = "";
-        try (var in = store.open(key)) {
+        try (var in = encoding.decode(store.url(key), store.open(key))) {
             var buffer = new byte[BUFFER];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 progress.check();

@@ -39,7 +39,9 @@ final class SnapshotChoiceTest {
                         "",
                         null,
                         null,
-                        uid));
+                        uid,
+                        null,
+                        null));
     }
 
     private static Instant hour(String number) {

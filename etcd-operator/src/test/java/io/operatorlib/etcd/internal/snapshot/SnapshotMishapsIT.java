@@ -171,7 +171,11 @@ final class SnapshotMishapsIT {
             zip.putNextEntry(new ZipEntry("snapshot"));
             Files.copy(snapshot, zip);
         }
-        for (String name : List.of("a.gz", "a.zip")) {
+        assertThat(fetch("file://" + folder.resolve("a.gz"), "--without-manifest")
+                        .exitCode())
+                .isZero();
+        Files.move(folder.resolve("a.gz"), folder.resolve("a"));
+        for (String name : List.of("a", "a.zip")) {
             var refused = fetch("file://" + folder.resolve(name), "--without-manifest");
             assertThat(refused.reason()).isEqualTo("NotASnapshot");
             assertThat(refused.text("message")).contains("is compressed", "unpack");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.snapshot.StoreFront.Answer;
 import io.operatorlib.etcd.internal.snapshot.Stores.Kind;
+import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,6 +225,47 @@ final class StoreContractIT {
             job.secret.putAll(TunnelProxy.LOGIN);
             job.save();
             assertThat(proxy.targets).containsOnly(TunnelProxy.HIDDEN);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void encryptsInPartsVerifiesPrunesAndFetches(Kind kind) throws IOException {
+        try (var job = new StoreJob(stores, kind)) {
+            job.options.add("--keys=" + TestKey.mount(job.file(""), TestKey.generate()));
+            job.save("--compression=gzip");
+            var small = job.save("--compression=gzip", "--keep=1");
+            String name = small.text("url").replace(".db.gz.age", "");
+            assertThat(small.result().keySet()).doesNotContain("warning", "retentionFailure");
+            assertThat(job.objects()).containsExactly(name + ".db", name + ".db.gz.age", name + ".json");
+
+            job.large();
+            var large = job.save();
+            assertThat(job.run("fetch", "--from=" + large.text("url")).exitCode())
+                    .isZero();
+            assertThat(job.file("fetched.db")).hasDigest("SHA-256", large.text("sha256"));
+        }
+    }
+
+    @Test
+    void twoWritersOfOneFileOnAVolumeDoNotMix() throws IOException {
+        try (var job = new StoreJob(stores, Kind.VOLUME);
+                var store = job.open();
+                var slow = store.create("shop/db/a")) {
+            slow.write(new byte[] {1}, 0, 1);
+            store.put("shop/db/a", new byte[] {2, 2, 2});
+            slow.complete();
+            assertThat(store.get("shop/db/a").orElseThrow()).containsExactly(1);
+        }
+    }
+
+    @Test
+    void encryptionNeedsNoMoreThanTheJavaOfTheImage() throws IOException, InterruptedException {
+        try (var job = new StoreJob(stores, Kind.VOLUME)) {
+            String keys = "--keys=" + TestKey.mount(job.file(""), TestKey.generate());
+            assertThat(job.runInProcess("-XX:TieredStopAtLevel=1", "save", keys, "--compression=gzip")
+                            .verified())
+                    .isTrue();
         }
     }
 }

@@ -35,7 +35,21 @@ final class StoredSnapshotsTest {
     private Catalog.Snapshot put(String cluster, @Nullable String owner, String id, int day, boolean verified)
             throws IOException {
         var manifest = new Manifest(
-                1, cluster, id, day(day).toString(), 1, "", revision + day, "3.6.16", verified, "", null, owner, null);
+                1,
+                cluster,
+                id,
+                day(day).toString(),
+                1,
+                "",
+                revision + day,
+                "3.6.16",
+                verified,
+                "",
+                null,
+                owner,
+                null,
+                null,
+                null);
         String key = Catalog.newKey(cluster, day(day));
         store.put(key, new byte[1]);
         store.put(Manifest.keyOf(key), manifest.json());

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Remembers how the pages of a database hang together while its snapshot streams by. It keeps the branches, one page in a
- * hundred, and the place of the root.
+ * hundred, and the root.
  *
  * <p>It may keep branches that are no longer in use, because a snapshot contains free pages too. No page in use points to them.
  */
@@ -32,6 +32,7 @@ public final class PageIndex {
     private int filled;
     private int number;
     private int root;
+    private byte[] rootPage = {};
     private long transaction = -1;
 
     /** Tells whether a file that begins like this is a database of etcd. */
@@ -63,6 +64,9 @@ public final class PageIndex {
         }
         if (number < 2) {
             readRoot();
+        }
+        if (number == root) {
+            rootPage = page.clone();
         }
         var read = new Page(page, 0);
         if (read.type() == Page.BRANCH && read.number() == number && read.furtherPages() == 0) {
@@ -119,6 +123,16 @@ public final class PageIndex {
 
     int root() {
         return root;
+    }
+
+    /** Where {@link #rootPage} is in the file. */
+    public long rootOffset() {
+        return (long) root * page.length;
+    }
+
+    /** The first page of the root, as it streamed by. */
+    public byte[] rootPage() {
+        return rootPage.clone();
     }
 
     /** The children of a branch; none if the page is a leaf. */

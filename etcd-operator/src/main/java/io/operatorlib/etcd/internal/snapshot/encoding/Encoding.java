@@ -58,6 +58,10 @@ public final class Encoding {
         return strip(strip(objectKey, AGE), GZIP);
     }
 
+    public static boolean isEncrypted(String objectKey) {
+        return objectKey.endsWith(AGE);
+    }
+
     private static String strip(String name, String ending) {
         return name.endsWith(ending) ? name.substring(0, name.length() - ending.length()) : name;
     }
@@ -98,7 +102,7 @@ public final class Encoding {
      * @param objectKey the key or the URL of the file
      */
     public InputStream decode(String objectKey, InputStream stored) {
-        var in = objectKey.endsWith(AGE)
+        var in = isEncrypted(objectKey)
                 ? new DecodedStream(objectKey, "age", stored, source -> decrypt(objectKey, source))
                 : stored;
         return strip(objectKey, AGE).endsWith(GZIP)
@@ -115,7 +119,8 @@ public final class Encoding {
         } catch (GeneralSecurityException e) {
             // unless there is exactly one key, the library gathers the failure of each in one exception
             var failures = keys.size() == 1 ? Stream.<Throwable>of(e) : Stream.of(e.getSuppressed());
-            if (failures.allMatch(UnsupportedRecipientStanzaException.class::isInstance)) {
+            if (e instanceof UnsupportedRecipientStanzaException
+                    && failures.allMatch(UnsupportedRecipientStanzaException.class::isInstance)) {
                 throw keyMissing(objectKey, List.of());
             }
             throw new IOException(e);
@@ -133,7 +138,8 @@ public final class Encoding {
                 Reason.KeyMissing,
                 keys.isEmpty()
                         ? objectKey + " is encrypted; in encryption.secret (or --keys), name a Secret that has " + key
-                        : objectKey + " is not encrypted to " + String.join(" or ", keys()) + "; add " + key
+                        : objectKey + " is not encrypted to " + String.join(" or ", keys())
+                                + (needed.isEmpty() ? ", or its header is changed" : "") + "; add " + key
                                 + " to the Secret of encryption.secret (or to --keys)");
     }
 

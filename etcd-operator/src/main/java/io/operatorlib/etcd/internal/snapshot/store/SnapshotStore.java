@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot.store;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,21 @@ public interface SnapshotStore extends AutoCloseable {
     /** An object that is being written, and that nobody sees before it is complete. */
     interface Upload extends AutoCloseable {
         void write(byte[] bytes, int offset, int length);
+
+        /** Writes to this object. Closing the stream does nothing. */
+        default OutputStream asStream() {
+            return new OutputStream() {
+                @Override
+                public void write(int one) {
+                    write(new byte[] {(byte) one}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int offset, int length) {
+                    Upload.this.write(bytes, offset, length);
+                }
+            };
+        }
 
         /** Makes the object visible. */
         void complete();

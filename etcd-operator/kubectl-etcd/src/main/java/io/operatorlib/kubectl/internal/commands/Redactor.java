@@ -56,6 +56,7 @@ final class Redactor {
                     "(?i)(\\b(?:bearer|basic) )[\\w.~+/=-]{8,}",
                     "()\\$2[aby]\\$\\d\\d\\$[\\w./]+",
                     "()\\beyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*",
+                    "(?i)()AGE-SECRET-KEY-[0-9A-Z-]{20,}",
                     // etcd logs the keys of slow requests
                     "(\\b(?:key|range_end|range_begin|value):(?! )).*",
                     "(?i)((?:passw(?:or)?d|token|secret|credentials?|signature|(?:access|account|api|private)[-_]?key(?:[-_]?id)?)\\\\?\"?[=:] ?)"

@@ -29,7 +29,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
     /** The reasons with which an EtcdRestore leaves the cluster unchanged until a user acts. Any other failure may pass. */
     private static final Set<String> REFUSALS = Set.of(
             ("SpecInvalid AlreadyRestored Expired ClusterMissing ClusterReplaced ClusterNotReady OperatorImageUnknown NameTaken"
-                            + " ClusterIdMismatch ClusterHasQuorum"
+                            + " ClusterIdMismatch ClusterHasQuorum KeyMissing TargetUnavailable"
                             + " BackupMissing SnapshotMissing SnapshotAmbiguous Damaged NotASnapshot AnotherCluster NewerVersion BadArgument BucketMissing"
                             + " WrongCredentials AccessDenied WrongRegion StoreFull StoreRefused EtcdCredentials InternalError")
                     .split(" "));
@@ -85,7 +85,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                 .filter(any -> !(any.has("status.restored") && isLost(cluster)))
                 .findFirst()
                 .orElse(Doc.NONE);
-        var source = open.at("spec").only("snapshot", "file", "member", "bestVolume", "volume", "undo");
+        var source = open.at("spec").only("snapshot", "to", "file", "member", "bestVolume", "volume", "undo");
         if (repeats(open, cluster)) {
             terminal.tell(
                     "The EtcdRestore " + open.name() + " with " + source + " is already under way. Following it.");
@@ -224,6 +224,11 @@ abstract class ReplaceDataCommand extends ChangeCommand {
         });
         var lines = new ArrayList<>(
                 List.of("Restored: " + ended.text("status.restored"), "Missing:  " + ended.text("status.missing")));
+        if (ended.has("status.restoredTo")) {
+            String proven = ended.text("status.restoredTo.provenRevision");
+            lines.add("Proven:   "
+                    + (proven.isEmpty() ? "no: no hash of the cluster was compared" : "up to revision " + proven));
+        }
         if (ended.has("status.undo")) {
             lines.add("Undo:     " + kubectl.suggest("etcd", "undo", clusterName, ended.name()));
         }

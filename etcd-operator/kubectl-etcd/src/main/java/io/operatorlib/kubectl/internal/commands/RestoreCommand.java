@@ -4,15 +4,17 @@ import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.Text;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Restores a snapshot in place. */
-@Command(name = "restore", description = "Replace the data with a snapshot.")
+/** Restores a snapshot, or a state of a continuous backup, in place. */
+@Command(name = "restore", description = "Replace the data with a snapshot, or go back to a time.")
 final class RestoreCommand extends ReplaceDataCommand {
     /** A command that is repeated within this time may find a newer snapshot, and still be an accident. */
     private static final Duration RECENT = Duration.ofHours(1);
@@ -33,6 +35,13 @@ final class RestoreCommand extends ReplaceDataCommand {
             description = "The EtcdBackup whose store has the snapshot.")
     String backup = "";
 
+    @Option(
+            names = "--to",
+            paramLabel = "TARGET",
+            converter = Target.class,
+            description = "From a continuous backup: a time such as 2030-12-24T14:07:30Z, a revision, or latest.")
+    Doc to = Doc.NONE;
+
     @Option(names = "--again", description = "Restore although the last restore did the same.")
     boolean again;
 
@@ -44,17 +53,52 @@ final class RestoreCommand extends ReplaceDataCommand {
     static final class SnapshotName implements CommandLine.ITypeConverter<String> {
         @Override
         public String convert(String text) {
-            if (!text.matches("[\\w.-]+\\.db")) {
+            if (!Store.nameOf(text).matches("[\\w.-]+\\.db")) {
                 throw new CommandLine.TypeConversionException(
                         "'" + text + "' is not the name of a snapshot: kubectl etcd snapshots lists them");
             }
-            return text;
+            return Store.nameOf(text);
+        }
+    }
+
+    /** Gives the field {@code spec.to}. A time needs its zone, because a guess could be wrong by hours. */
+    static final class Target implements CommandLine.ITypeConverter<Doc> {
+        @Override
+        public Doc convert(String text) {
+            if (text.equals("latest")) {
+                return Doc.NONE.with("latest", true);
+            }
+            try {
+                return text.matches("[1-9][0-9]*")
+                        ? Doc.NONE.with("revision", Long.parseLong(text))
+                        : Doc.NONE.with(
+                                "time",
+                                OffsetDateTime.parse(text.strip().replace(' ', 'T'))
+                                        .toInstant()
+                                        .toString());
+            } catch (DateTimeException | NumberFormatException e) {
+                throw new CommandLine.TypeConversionException("'" + text
+                        + "' is not latest, a revision, or a time with its zone, such as 2030-12-24T14:07:30Z");
+            }
         }
     }
 
     @Override
     boolean agreesWith(Doc spec, Doc cluster) {
-        return (snapshot.isEmpty() || spec.is("snapshot", snapshot)) && (backup.isEmpty() || spec.is("backup", backup));
+        return (snapshot.isEmpty() || spec.is("snapshot", snapshot))
+                && (backup.isEmpty() || spec.is("backup", backup))
+                && describeTarget(spec.at("to")).equals(describeTarget(to));
+    }
+
+    /** Empty if there is none. */
+    private static String describeTarget(Doc target) {
+        if (target.has("time")) {
+            return "the state at " + target.time("time");
+        }
+        if (target.has("revision")) {
+            return "revision " + target.text("revision");
+        }
+        return target.is("latest", "true") ? "the latest state" : "";
     }
 
     @Override
@@ -68,19 +112,45 @@ final class RestoreCommand extends ReplaceDataCommand {
                                 .plus(RECENT)
                                 .isAfter(host.now()));
         var stores = Store.find(kubectl, cluster, backup);
+        if (to.exists()) {
+            refuseRepeat(last, !to.has("latest") && agreesWith(last.at("spec"), cluster));
+            return proposeTarget(stores);
+        }
         var proposal = snapshot.isEmpty()
                 ? proposeNewest(Store.list(kubectl, cluster, stores), cluster)
                 : proposeNamed(Store.single(stores));
-        refuseRepeat(last, last.is("spec.snapshot", proposal.spec().text("snapshot")));
+        refuseRepeat(
+                last,
+                !last.has("spec.to") && last.is("spec.snapshot", proposal.spec().text("snapshot")));
         return proposal;
     }
 
     private void refuseRepeat(Doc last, boolean repeated) {
         if (repeated && !again && !dryRun) {
-            throw new Failure("the EtcdRestore " + last.name() + " has already restored " + last.text("spec.snapshot")
+            throw new Failure("the EtcdRestore " + last.name() + " has already restored "
+                    + Text.or(describeTarget(last.at("spec.to")), last.text("spec.snapshot"))
                     + ", " + Text.age(last.time("metadata.creationTimestamp"), host.now())
                     + " ago. To restore once more, add --again. Nothing was changed.");
         }
+    }
+
+    /** Without a listing: the operator refuses a target that is in no period, and names the nearest ones. */
+    private Proposal proposeTarget(List<Store> stores) {
+        // the changes stay in the store when the continuous backup is turned off
+        var continuous =
+                stores.stream().filter(any -> any.findContinuous().isPresent()).toList();
+        var store = Store.single(continuous.isEmpty() ? stores : continuous);
+        String name =
+                Text.or(backup, store.findContinuous().orElse(store.backup()).name());
+        var spec = Doc.NONE.with("backup", name).with("to", to);
+        String after = continuous.isEmpty()
+                ? "the newest state in the store, which no continuous backup keeps up to date"
+                : "the last upload";
+        return new Proposal(
+                snapshot.isEmpty() ? spec : spec.with("snapshot", snapshot),
+                describeTarget(to) + " in the store of " + name,
+                "all writes after " + (to.has("latest") ? after : describeTarget(to))
+                        + ", also those during the restore");
     }
 
     /** The operator checks the snapshot before it changes anything, so this needs no listing. */
@@ -106,7 +176,10 @@ final class RestoreCommand extends ReplaceDataCommand {
                                     host.now())));
         }
         return proposal(
-                newest.text("backup"), newest.text("name"), Store.describe(newest, host.now()), newest.text("takenAt"));
+                Text.or(backup, newest.text("backup")),
+                newest.text("name"),
+                Store.describe(newest, host.now()),
+                newest.text("takenAt"));
     }
 
     /** The operator does not question a named snapshot, so the plugin names one only in the plain case. */

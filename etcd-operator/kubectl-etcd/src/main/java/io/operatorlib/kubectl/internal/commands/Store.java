@@ -8,11 +8,13 @@ import io.operatorlib.kubectl.internal.io.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +35,7 @@ record Store(List<Doc> backups) {
             Pattern.compile("--(cluster|target|store-.*|s3-.*|proxy|no-proxy|workload-identity)(=.*)?");
 
     /** @param snapshots the newest first */
-    record Listing(List<Doc> snapshots, List<String> warnings) {}
+    record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings) {}
 
     /** @param chosen the name of an EtcdBackup; empty for all */
     static List<Store> find(Kubectl kubectl, Doc cluster, String chosen) {
@@ -45,6 +47,8 @@ record Store(List<Doc> backups) {
         var stores = all.stream()
                 .sorted(Comparator.comparing((Doc any) -> !any.name().equals(chosen))
                         .thenComparing(any -> !BackupCommand.originalOf(any).isEmpty())
+                        // it reads plain snapshots too, and its copy stores nothing in plain text
+                        .thenComparing(any -> !any.has("spec.encryption"))
                         .thenComparing(any -> !any.has("spec.schedule")))
                 .collect(Collectors.groupingBy(
                         any -> any.at("spec").only("store", "volume"), LinkedHashMap::new, Collectors.toList()))
@@ -78,16 +82,36 @@ record Store(List<Doc> backups) {
         return backups.get(0);
     }
 
+    Optional<Doc> findContinuous() {
+        return backups.stream()
+                .filter(any -> any.is("spec.schedule.continuous", "true"))
+                .findFirst();
+    }
+
+    /** The EtcdBackups of one store may have different Secrets. */
+    private Doc findKeyHolder(Doc snapshot) {
+        return backups.stream()
+                .filter(any -> !Collections.disjoint(any.texts("status.encryption.keys"), snapshot.texts("keys")))
+                .findFirst()
+                .orElse(backup());
+    }
+
     /** Runs {@code snapshot list} in pods like those of the backups, which have the credentials, the volume and the network. */
     static Listing list(Kubectl kubectl, Doc cluster, List<Store> stores) {
         var snapshots = new ArrayList<Doc>();
+        var periods = new ArrayList<Doc>();
         var warnings = new ArrayList<String>();
         var terminal = new Terminal(kubectl.host());
         for (var store : stores) {
             terminal.tell("Reading the store of the EtcdBackup "
                     + store.backup().name() + (stores.size() > 1 ? " (--backup chooses one)" : "") + " ...");
             var result = store.read(kubectl, cluster);
-            result.list("snapshots").forEach(snapshot -> snapshots.add(withNames(snapshot, store.backup())));
+            result.list("snapshots")
+                    .forEach(snapshot -> snapshots.add(withNames(snapshot, store.findKeyHolder(snapshot))));
+            result.list("periods")
+                    .forEach(period -> periods.add(period.with(
+                            "backup",
+                            store.findContinuous().orElse(store.backup()).name())));
             if (result.has("warning")) {
                 warnings.add(result.text("warning"));
                 terminal.tell("warning: " + result.text("warning"));
@@ -95,7 +119,7 @@ record Store(List<Doc> backups) {
         }
         snapshots.sort(
                 Comparator.comparing((Doc snapshot) -> snapshot.time("takenAt")).reversed());
-        return new Listing(snapshots, warnings);
+        return new Listing(snapshots, periods, warnings);
     }
 
     private Doc read(Kubectl kubectl, Doc cluster) {
@@ -167,9 +191,15 @@ record Store(List<Doc> backups) {
                                 .toList());
     }
 
+    /** The name of a snapshot lacks the endings of compression and encryption that its file has. */
+    static String nameOf(String file) {
+        return file.replaceFirst("(\\.gz)?(\\.age)?$", "");
+    }
+
     static Doc withNames(Doc snapshot, Doc backup) {
         String key = snapshot.text("key");
-        return snapshot.with("name", key.substring(key.lastIndexOf('/') + 1)).with("backup", backup.name());
+        return snapshot.with("name", nameOf(key.substring(key.lastIndexOf('/') + 1)))
+                .with("backup", backup.name());
     }
 
     static String describe(Doc snapshot, Instant now) {

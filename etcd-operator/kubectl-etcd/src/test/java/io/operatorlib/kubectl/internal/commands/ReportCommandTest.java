@@ -33,6 +33,12 @@ class ReportCommandTest {
         return all.toString();
     }
 
+    @Test
+    void aKeyOfAgeThatWasPastedIntoASpecIsNotInTheArchive() throws IOException {
+        host.set("etcdbackups/nightly", "spec.store.path", "AGE-SECRET-KEY-1" + "LEAK".repeat(14));
+        assertThat(report()).contains("nightly").doesNotContain("LEAK");
+    }
+
     private static String encode(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }

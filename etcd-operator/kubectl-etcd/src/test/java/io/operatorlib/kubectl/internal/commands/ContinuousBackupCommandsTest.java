@@ -1,0 +1,117 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Interruption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands with an encrypted, continuous backup that shares its store with a plain one. */
+class ContinuousBackupCommandsTest {
+    private final FakeHost host = new FakeHost();
+    private final Doc snapshot = FakeHost.snapshot()
+            .with("key", "shop/db/" + FakeHost.SNAPSHOT + ".gz.age")
+            .with("keys", List.of("age1new"));
+
+    ContinuousBackupCommandsTest() {
+        host.add("etcdbackups/steady", """
+                {spec: {cluster: db, store: {path: b}, encryption: {secret: keys}, schedule: {continuous: true}},
+                 status: {continuous: {lagSeconds: 4},
+                   encryption: {keys: [age1new], neededKeys: [age1new, age1old], missingKeys: [age1old]}}}""");
+        host.store(snapshot);
+    }
+
+    private void answer(String reason) {
+        host.onSleep = () -> host.keys("etcdrestores").forEach(key -> {
+            host.report(key, "Ready", reason.equals("Restored"), reason, "the operator's words");
+            if (reason.equals("Restored")) {
+                host.set(key, "status.restored", "the snapshot");
+                host.set(key, "status.restoredTo.provenRevision", 8);
+            }
+        });
+    }
+
+    @Test
+    void snapshotsShowsPeriodsLagAndKeys() {
+        host.log = Doc.parse("""
+                {periods: [{clusterId: c, fromRevision: 7, toRevision: 9},
+                  {clusterId: c, fromRevision: 10, toRevision: 20, from: '2030-12-24T03:00:00Z', until: '2030-12-24T11:59:56Z'}]}""")
+                .with("snapshots", List.of(snapshot, snapshot.with("keys", List.of("age1old"))))
+                .toString();
+
+        assertThat(host.expect(0, "snapshots"))
+                .contains(FakeHost.SNAPSHOT + " ")
+                .endsWith("""
+
+                RESTORABLE FROM       UNTIL                 REVISIONS  CLUSTER ID  BACKUP
+                -                     -                     7-9        c           steady
+                2030-12-24T03:00:00Z  2030-12-24T11:59:56Z  10-20      c           steady
+
+                CONTINUOUS BACKUP  LAST REPORTED LAG
+                steady             4s
+
+                KEY      OPENS   STATE
+                age1new  1 of 2  needed
+                age1old  1 of 2  missing
+                """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2030-12-24T12:07:30+01:00,time,2030-12-24T11:07:30Z",
+        "9007199254740993,revision,9007199254740993",
+        "latest,latest,true"
+    })
+    void aTargetIsRestoredOnceFromTheContinuousBackup(String given, String field, String value) {
+        host.add("etcdbackups/elsewhere", "{spec: {cluster: db, store: {path: c}}}");
+        answer("Restored");
+
+        assertThat(host.expect(0, "restore db -y --to " + given)).contains("all writes after", "up to revision 8");
+        var spec = host.created.get(0).at("spec");
+        assertThat(spec.text("to." + field)).isEqualTo(value);
+        assertThat(spec.without("to")).isEqualTo(Doc.parse("{backup: steady, cluster: db, clusterId: '12e4'}"));
+        assertThat(host.expect(1, "restore db -y --to " + given)).contains("--again");
+        host.expect(0, "restore db -y --to 9007199254740992");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "14:07:30", "2030-12-24T14:07:30", "99999999999999999999"})
+    void anUnclearTargetIsRefused(String given) {
+        assertThat(host.expect(2, "restore db -y --to " + given)).contains("a time with its zone");
+    }
+
+    @Test
+    void aRestoreToAnotherTargetIsNotFollowed() {
+        host.onSleep = () -> {
+            throw new Interruption();
+        };
+        host.expect(130, "restore db -y --to 8");
+        assertThat(host.expect(1, "restore db -y --to 9")).contains("another restore", "\"revision\":8");
+        assertThat(host.expect(1, "restore db -y")).contains("another restore");
+        assertThat(host.expect(130, "restore db -y --to 8")).contains("already under way");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KeyMissing", "TargetUnavailable"})
+    void aRefusedRestoreIsWithdrawn(String reason) {
+        answer(reason);
+        assertThat(host.expect(1, "restore db -y --to 8")).contains("the operator's words", "withdrawn");
+    }
+
+    @Test
+    void theBackupWithTheKeysIsUsed() {
+        assertThat(host.expect(0, "backup db --dry-run"))
+                .contains("secret: keys")
+                .doesNotContain("continuous");
+        assertThat(host.expect(0, "restore db --dry-run --snapshot a.db.gz.age"))
+                .contains("backup: steady", "snapshot: a.db\n");
+
+        host.set("etcdbackups/nightly", "spec.encryption.secret", "others");
+        assertThat(host.expect(0, "restore db --dry-run"))
+                .contains("backup: steady", "snapshot: " + FakeHost.SNAPSHOT + "\n");
+    }
+}

@@ -262,7 +262,7 @@ final class FolderSnapshotIT {
                 .contains(name(damaged));
 
         var later = save();
-        Files.writeString(manifest(later), "{\"format\": 2}");
+        Files.writeString(manifest(later), "{\"format\": 3}");
         var refused = fetch("file://" + folder, "--cluster=shop/db");
         assertThat(refused.reason()).isEqualTo("NewerVersion");
         assertThat(refused.text("message")).contains(name(later), name(newest));

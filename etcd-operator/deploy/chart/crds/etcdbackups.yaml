@@ -4,7 +4,7 @@ metadata:
   name: etcdbackups.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.2.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "2"
+    operatorlib.io/schema-revision: "3"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -140,6 +140,9 @@ spec:
                     minimum: 1
                     maximum: 2147483647
                     description: "Days after which the cluster's snapshots that keep does not count are deleted, such as those from before a restore or an upgrade. Those of other existing EtcdBackups stay. Default: never."
+                  continuous:
+                    type: boolean
+                    description: "Whether to also store every change between snapshots, for a restore to a time or a revision. Only for an EtcdCluster. Default: false."
                 description: "How often snapshots are taken. Default: once."
               timeoutSeconds:
                 type: integer
@@ -244,6 +247,21 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     description: "Pod template overrides, applied as a strategic merge patch. The backup container is named snapshot. The init containers of a restore are fetch-snapshot, restore-snapshot and finish-restore."
                 description: "Overrides for backup pods, which inherit most of the cluster's pod settings."
+              encryption:
+                type: object
+                properties:
+                  secret:
+                    type: string
+                    description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                required:
+                - secret
+                description: "Encrypts snapshots and changes with age before they are stored. Default: no encryption."
+              compression:
+                type: string
+                description: "Compression of the stored files: gzip or none. Default: none."
+                pattern: "^$|^(gzip|none)$"
           status:
             type: object
             description: "The observed state of the backups."
@@ -295,6 +313,58 @@ spec:
               phase:
                 type: string
                 description: "One of Working, Waiting, Suspended or Failing. See the Ready condition for details."
+              encryption:
+                type: object
+                properties:
+                  keys:
+                    type: array
+                    items:
+                      type: string
+                    description: "The keys that decrypt the most recent snapshot."
+                  neededKeys:
+                    type: array
+                    items:
+                      type: string
+                    description: "The keys that the kept snapshots need. Keep them in the Secret."
+                  missingKeys:
+                    type: array
+                    items:
+                      type: string
+                    description: "The needed keys that the Secret lacks."
+                description: "The public keys of the encrypted files."
+              continuous:
+                type: object
+                properties:
+                  periods:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        from:
+                          type: string
+                          format: date-time
+                          description: "The earliest time. Absent if only revisions can be named."
+                        until:
+                          type: string
+                          format: date-time
+                          description: "The latest time. It is not updated while no client writes."
+                        fromRevision:
+                          type: integer
+                          format: int64
+                          description: "The earliest revision."
+                        toRevision:
+                          type: integer
+                          format: int64
+                          description: "The latest revision."
+                      required:
+                      - fromRevision
+                      - toRevision
+                    description: "The periods to which the cluster can be restored, oldest first."
+                  lagSeconds:
+                    type: integer
+                    format: int64
+                    description: "Seconds since the store last had all changes, rounded down to minutes. Absent if unknown."
+                description: "The state of the continuous backup."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

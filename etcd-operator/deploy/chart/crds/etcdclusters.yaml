@@ -4,7 +4,7 @@ metadata:
   name: etcdclusters.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.2.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "2"
+    operatorlib.io/schema-revision: "3"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -953,6 +953,32 @@ spec:
                   requireMarker:
                     type: boolean
                     description: "Whether optional also requires an object NAMESPACE/NAME/start-empty below the path, at most a day old. Then a mistyped path starts no empty cluster. Default: false, with a warning."
+                  encryption:
+                    type: object
+                    properties:
+                      secret:
+                        type: string
+                        description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    required:
+                    - secret
+                    description: "The keys of an encrypted backup, as in the EtcdBackup."
+                  to:
+                    type: object
+                    properties:
+                      time:
+                        type: string
+                        description: "A time with its zone, for example 2030-12-24T14:07:30Z. Later changes are left out."
+                        maxLength: 40
+                      revision:
+                        type: integer
+                        format: int64
+                        description: "The last revision to restore."
+                      latest:
+                        type: boolean
+                        description: "Whether to restore all changes that were uploaded. Default: false."
+                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: only a snapshot is restored."
                 x-kubernetes-validations:
                 - rule: "has(self.snapshot) && self.snapshot == '' || has(self.file) && self.file == '' || (!has(self.snapshot) || !has(self.file))"
                   message: "set either snapshot or file, not both"

@@ -4,7 +4,7 @@ metadata:
   name: etcdrestores.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.2.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "2"
+    operatorlib.io/schema-revision: "3"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -237,6 +237,32 @@ spec:
               bestVolume:
                 type: boolean
                 description: "Whether to recover from quorum loss with the member's volume that has the highest revision. Set this instead of another source. Default: false."
+              encryption:
+                type: object
+                properties:
+                  secret:
+                    type: string
+                    description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                required:
+                - secret
+                description: "The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: those of backup, or of the restore that is undone."
+              to:
+                type: object
+                properties:
+                  time:
+                    type: string
+                    description: "A time with its zone, for example 2030-12-24T14:07:30Z. Later changes are left out."
+                    maxLength: 40
+                  revision:
+                    type: integer
+                    format: int64
+                    description: "The last revision to restore."
+                  latest:
+                    type: boolean
+                    description: "Whether to restore all changes that were uploaded. Default: false."
+                description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: only a snapshot is restored."
           status:
             type: object
             description: "The observed state of the restore."
@@ -250,6 +276,21 @@ spec:
               undo:
                 type: string
                 description: "Instructions for undoing the restore, if the replaced data was kept."
+              restoredTo:
+                type: object
+                properties:
+                  revision:
+                    type: integer
+                    format: int64
+                    description: "The last restored revision, as the cluster that was backed up counted it."
+                  time:
+                    type: string
+                    description: "When the cluster had this state, by the clock of the uploader."
+                  provenRevision:
+                    type: integer
+                    format: int64
+                    description: "The highest revision at which the data matched a hash from the running cluster. Absent if none was compared."
+                description: "The state that a restore with spec.to has reached."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

@@ -3,6 +3,7 @@ package io.operatorlib.etcd;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -55,9 +57,9 @@ public final class EtcdOperator {
                 .crd(CustomResources.CLUSTERS.serving(spoke -> servesV1beta2))
                 .crd(CustomResources.BACKUPS.serving(spoke -> servesV1beta2))
                 .crd(CustomResources.RESTORES.serving(spoke -> servesV1beta2))
-                .controller(Controllers.clusters(etcd, image, readsNodes))
+                .controller(Controllers.clusters(etcd, image, readsNodes, Optional.of(Uploaders.overHttp())))
                 .options(Controllers.CLUSTER_OPTIONS)
-                .controller(Controllers.backups(image))
+                .controller(Controllers.backups(image, Uploaders.overHttp()))
                 .options(Controllers.BACKUP_OPTIONS)
                 .controller(Controllers.restores(image));
     }

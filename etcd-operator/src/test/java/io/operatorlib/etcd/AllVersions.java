@@ -5,10 +5,13 @@ import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
+import io.operatorlib.etcd.model.ModelEtcdClient;
 import io.operatorlib.testing.apiserver.Webhooks;
 import java.util.List;
+import java.util.Optional;
 
 /** The operator with all versions of its custom resources; the API server calls the conversion within this JVM. */
 public final class AllVersions {
@@ -21,9 +24,10 @@ public final class AllVersions {
 
     public static Operator operator(Etcd etcd) {
         var image = OperatorImage.named("model/etcd-operator:1");
+        Uploaders uploaders = url -> ((ModelEtcdClient) etcd).askUploader(url);
         var operator = Operator.named("etcd-operator")
-                .controller(Controllers.clusters(etcd, image))
-                .controller(Controllers.backups(image))
+                .controller(Controllers.clusters(etcd, image, /* readsNodes= */ false, Optional.of(uploaders)))
+                .controller(Controllers.backups(image, uploaders))
                 .controller(Controllers.restores(image));
         for (var crd : CRDS) {
             operator = operator.crd(crd);

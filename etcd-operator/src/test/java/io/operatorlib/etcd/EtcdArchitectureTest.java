@@ -27,6 +27,7 @@ import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.continuous.CatchUp;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
@@ -301,6 +302,7 @@ final class EtcdArchitectureTest {
                         DisarmCorrupt.class,
                         Users.class,
                         Databases.class,
+                        CatchUp.class,
                         MaintenanceAction.class,
                         JetcdEtcd.class)))
                 .should()

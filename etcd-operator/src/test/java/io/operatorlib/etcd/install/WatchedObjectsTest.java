@@ -7,6 +7,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.JetcdEtcd;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.ArrayList;
@@ -22,7 +23,9 @@ final class WatchedObjectsTest {
         var selections = new ArrayList<Selection<?, ?>>();
         try (var etcd = new JetcdEtcd()) {
             for (Controller<?, ?> controller : List.of(
-                    Controllers.clusters(etcd, image), Controllers.backups(image), Controllers.restores(image))) {
+                    Controllers.clusters(etcd, image),
+                    Controllers.backups(image, Uploaders.overHttp()),
+                    Controllers.restores(image))) {
                 selections.addAll(controller.owned());
                 controller.watched().forEach(watched -> selections.add(watched.selection()));
             }

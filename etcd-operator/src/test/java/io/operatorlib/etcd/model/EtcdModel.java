@@ -4,6 +4,7 @@ import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.auth.ModelAuth;
 import io.operatorlib.etcd.model.database.ModelDatabases;
 import io.operatorlib.etcd.model.integrity.ModelCorruption;
+import io.operatorlib.etcd.model.snapshot.ModelUploaders;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class EtcdModel {
 
     private final ModelAuth auth = new ModelAuth();
     private final ModelDatabases databases = new ModelDatabases(this, this::after);
+    private final ModelUploaders uploaders = new ModelUploaders(this);
     private final Scheduler scheduler;
     private final ModelCorruption corruption = new ModelCorruption(this);
     private final Runnable changed;
@@ -413,5 +415,9 @@ public final class EtcdModel {
     /** The users and roles, which all clusters of a model share. */
     public ModelAuth auth() {
         return auth;
+    }
+
+    public ModelUploaders uploaders() {
+        return uploaders;
     }
 }

@@ -83,6 +83,13 @@ public final class ModelEtcdClient implements Etcd {
                         .toList());
     }
 
+    /** The report of an uploader, over the same network. */
+    public String askUploader(String url) {
+        sleep(ROUND_TRIP);
+        return ports.call("uploader status", () -> model.uploaders().answer(url))
+                .orElseThrow(() -> new EtcdException(Reason.NO_ANSWER, url + " does not answer"));
+    }
+
     private Optional<Membership> read(long clusterId, List<Endpoint> endpoints) {
         for (var endpoint : endpoints) {
             var asked = member(clusterId, endpoint);

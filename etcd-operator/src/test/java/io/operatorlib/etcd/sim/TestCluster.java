@@ -73,6 +73,7 @@ public final class TestCluster {
     private boolean wanted;
     private boolean refusesExpansion;
     private boolean refusesPods;
+    private boolean refusesDeployments;
     private EtcdRelease release = ModelEtcdClient.RELEASE;
     private Optional<Duration> deletedAt = Optional.empty();
     private int size;
@@ -158,6 +159,8 @@ public final class TestCluster {
                         .filteredOn(request -> !(refusesExpansion
                                 && request.verb().equals("patch")
                                 && request.resource().equals("persistentvolumeclaims")))
+                        .filteredOn(request ->
+                                !(refusesDeployments && request.resource().equals("deployments")))
                         .filteredOn(request -> !(refusesPods
                                 && request.verb().equals("create")
                                 && request.resource().equals("pods")))
@@ -194,6 +197,14 @@ public final class TestCluster {
     public TestCluster withJobs() {
         kubernetes.program("jobs", ports -> {
             var unused = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
+        });
+        return this;
+    }
+
+    /** Adds the controllers of Deployments, which run the uploaders of continuous backups. */
+    public TestCluster withUploaders() {
+        kubernetes.program("deployments", ports -> {
+            var unused = ClusterControllers.ofDeployments(ports.kubeApi(), ports.scheduler());
         });
         return this;
     }
@@ -256,6 +267,11 @@ public final class TestCluster {
     /** Expects that a policy refuses pods, with the same code as for a missing permission. */
     public void expectRefusedPods() {
         refusesPods = true;
+    }
+
+    /** Expects the role of a release that had no Deployments. */
+    public void expectRefusedDeployments() {
+        refusesDeployments = true;
     }
 
     /** Declares that members keep their data in their pods. */

@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the spec of a backup. Old manifests may have any content, so the schema of the CRD cannot refuse it. */
-final class BackupCheck {
+public final class BackupCheck {
     private BackupCheck() {}
 
     /** All problems of a spec in one text, with what to do; empty if it is valid. */
-    static Optional<String> problem(BackupSpec spec, SnapshotSource source) {
+    public static Optional<String> problem(BackupSpec spec, SnapshotSource source) {
         var problems = new ArrayList<String>();
         boolean named = spec.cluster() != null && !spec.cluster().isBlank();
         boolean reached = spec.endpoints() != null && !spec.endpoints().isEmpty();

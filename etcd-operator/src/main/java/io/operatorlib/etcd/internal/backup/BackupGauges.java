@@ -22,6 +22,12 @@ public final class BackupGauges {
     static final String PHASE = "etcd.backup.phase";
     static final String OVERDUE = "etcd.backup.overdue.timestamp.seconds";
 
+    static final String KEYS_MISSING = "etcd.backup.keys.missing";
+    static final String CURRENT = "etcd.backup.continuous.current";
+    static final String LAG = "etcd.backup.continuous.lag.seconds";
+    static final String FROM = "etcd.backup.restorable.from.timestamp.seconds";
+    static final String UNTIL = "etcd.backup.restorable.until.timestamp.seconds";
+
     private BackupGauges() {}
 
     /** Before the first backup its age is that of the resource, so that an alert also finds one that never succeeded. */
@@ -50,7 +56,29 @@ public final class BackupGauges {
         if (snapshot != null && snapshot.sizeBytes() != null) {
             measures.add(Measure.of(SIZE, snapshot.sizeBytes()));
         }
+        if (status != null && status.encryption() != null) {
+            measures.add(
+                    Measure.of(KEYS_MISSING, status.encryption().missingKeys().size()));
+        }
+        if (status != null && status.continuous() != null) {
+            addContinuous(measures, status.continuous(), active && !BackupReport.SUSPENDED.equals(status.phase()));
+        }
         return measures;
+    }
+
+    private static void addContinuous(List<Measure> measures, BackupStatus.Continuous continuous, boolean expected) {
+        Long lag = continuous.lagSeconds();
+        if (expected) {
+            measures.add(Measure.of(CURRENT, lag != null && lag == 0));
+        }
+        if (lag != null) {
+            measures.add(Measure.of(LAG, lag));
+        }
+        var newest = continuous.periods().stream()
+                .filter(period -> period.from() != null)
+                .reduce((older, newer) -> newer);
+        newest.map(BackupStatus.Period::from).ifPresent(time -> measures.add(Measure.of(FROM, seconds(time))));
+        newest.map(BackupStatus.Period::until).ifPresent(time -> measures.add(Measure.of(UNTIL, seconds(time))));
     }
 
     /** The second time of the schedule after the last verified snapshot. So one alert fits hourly and monthly backups. */

@@ -22,7 +22,7 @@ import java.util.Optional;
  * results that the pods of the Jobs left.
  *
  * <p><b>Guarantees.</b> No snapshot is ever deleted by this class; retention is a matter of the program that takes them. A spec
- * that cannot be carried out leaves the Jobs and the schedule as they are.
+ * that cannot be carried out leaves the Jobs and the schedule as they are, except for the {@link PlainTextGuard}.
  */
 public final class BackupReconciler {
     private static final Gson GSON = new Gson();
@@ -46,6 +46,12 @@ public final class BackupReconciler {
     public static Plan<BackupStatus> plan(Observed<BackupSpec, BackupStatus> seen, OperatorImage image) {
         if (seen.deleting()) {
             return Plan.withoutStatus(); // Kubernetes deletes what the backup owns; the snapshots stay
+        }
+        var first = PlainTextGuard.endPlainSchedule(seen).or(() -> PlainTextGuard.lift(seen));
+        if (first.isPresent()) {
+            return new BackupReport(seen, List.of(), Optional.empty())
+                    .waiting("the encryption is being changed")
+                    .and(first.get());
         }
         var known = image.in(seen);
         var plan = LingeringSidecars.ended(seen, new BackupReconciler(seen, known.orElse("")).plan(known.isEmpty()));
@@ -142,6 +148,9 @@ public final class BackupReconciler {
             return before; // for another Job of this plan
         }
         var plan = seen.spec().serviceAccountName() == null ? before.apply(resources.serviceAccount()) : before;
+        if (seen.spec().encryption() != null && source.isManaged()) {
+            plan = plan.apply(PlainTextGuard.configMap(seen));
+        }
         return source.resource().isPresent()
                 ? plan.apply(resources.cluster(source.resource().get().json()))
                 : plan;

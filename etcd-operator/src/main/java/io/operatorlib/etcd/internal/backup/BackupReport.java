@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the results of Jobs as status, conditions and Events. */
-final class BackupReport {
+public final class BackupReport {
     static final String VERIFIED = "Verified";
     static final String HIBERNATED = "ClusterHibernated";
 
@@ -112,6 +113,16 @@ final class BackupReport {
         return Plan.of(status.inPhase(phase(ready))).condition(ready);
     }
 
+    /** Makes a report not ready for a cause besides the snapshots, unless these have a failure of their own. */
+    public static Plan<BackupStatus> addShortfall(Plan<BackupStatus> plan, String reason, String message) {
+        if (plan.conditions().stream().anyMatch(any -> any.type().equals(Condition.READY) && isFailure(any))) {
+            return plan;
+        }
+        var ready = Condition.ready(false, reason, message);
+        var reported = plan.and(reported(Objects.requireNonNull(plan.status()), ready));
+        return isFailure(ready) ? reported.warningEvent(reason, message) : reported;
+    }
+
     private static String phase(Condition ready) {
         if (ready.reason().equals(SUSPENDED) || ready.reason().equals(HIBERNATED)) {
             return SUSPENDED;
@@ -164,8 +175,22 @@ final class BackupReport {
                 cron.orElse(null),
                 jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).name(),
                 null,
-                null,
+                findKeys(last),
                 null);
+    }
+
+    /** The keys that were reported with the last snapshot. Its pod may be gone. */
+    private BackupStatus.@Nullable Keys findKeys(BackupStatus.@Nullable Snapshot last) {
+        for (var job : jobs) {
+            for (var result : results(job)) {
+                if (last != null
+                        && result instanceof ProgramResult.Stored stored
+                        && stored.key().equals(last.key())) {
+                    return KeyReport.read(stored);
+                }
+            }
+        }
+        return seen.status().map(BackupStatus::encryption).orElse(null);
     }
 
     private static Instant time(BackupStatus.Snapshot snapshot) {
@@ -210,7 +235,7 @@ final class BackupReport {
 
     /** Why the objects of this backup cannot be written. */
     private Optional<Condition> refusal() {
-        return RefusedObject.ready(seen, "EtcdBackup");
+        return RefusedObject.ready(seen, "EtcdBackup").filter(any -> !RefusedObject.isOfUploader(seen));
     }
 
     /** Reports a schedule that seems to work and gets no Job. */

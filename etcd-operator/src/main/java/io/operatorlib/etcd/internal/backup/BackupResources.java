@@ -85,7 +85,23 @@ public final class BackupResources {
 
     /** The EtcdCluster as it is now, which is stored beside each snapshot. */
     V1ConfigMap cluster(String json) {
-        return new V1ConfigMap().metadata(meta()).data(Map.of(CLUSTER_FILE, json));
+        return new V1ConfigMap().metadata(meta().name(clusterMap())).data(Map.of(CLUSTER_FILE, json));
+    }
+
+    /** With encryption, the {@link PlainTextGuard} has the usual name. */
+    private String clusterMap() {
+        return seen.spec().encryption() == null
+                ? BackupNames.common(seen.meta())
+                : BackupNames.clusterCopy(seen.meta());
+    }
+
+    /** The pod of a Job, with the command of an uploader. It names neither members nor other backups, whose changes would restart it. */
+    public static V1PodTemplateSpec uploader(
+            Observed<BackupSpec, BackupStatus> seen, SnapshotSource source, String image) {
+        var service = new SnapshotSource(
+                source.name(), source.endpoints(), List.of(), source.resource(), source.certificate());
+        var resources = new BackupResources(seen, service, image);
+        return resources.template("follow", resources.ownRetention());
     }
 
     V1Job job(String name) {
@@ -122,12 +138,18 @@ public final class BackupResources {
         return seen.meta().namespace() + "/" + seen.meta().name();
     }
 
-    private List<String> retention() {
+    private List<String> ownRetention() {
         var schedule = seen.spec().schedule();
         var options = new ArrayList<>(List.of("--owner", owner()));
         if (schedule != null && schedule.keep() != null) {
             options.addAll(List.of("--keep", schedule.keep().toString()));
         }
+        return options;
+    }
+
+    private List<String> retention() {
+        var schedule = seen.spec().schedule();
+        var options = new ArrayList<>(ownRetention());
         if (schedule != null && schedule.maxAgeDays() != null) {
             options.addAll(List.of("--max-age-days", schedule.maxAgeDays().toString()));
             // whatever their specs name now: two spellings may mean one store, and a spec may have been edited
@@ -169,14 +191,14 @@ public final class BackupResources {
                 .backoffLimit(RETRIES)
                 .activeDeadlineSeconds(
                         longest.multipliedBy(RETRIES + 1).plus(STARTS).toSeconds())
-                .template(template(retention));
+                .template(template("save", retention));
     }
 
     /** The operator's defaults, then the settings of the cluster, then those of the backup. */
-    private V1PodTemplateSpec template(List<String> retention) {
+    private V1PodTemplateSpec template(String command, List<String> retention) {
         var inherited = source.resource().map(ClusterCopy::inherited).orElse(InheritedSettings.NONE);
         var own = seen.spec().ownPod();
-        var spec = pod(retention);
+        var spec = pod(command, retention);
         spec.getContainers()
                 .forEach(program -> program.resources(Objects.requireNonNullElseGet(
                         own.resources(), () -> ProgramResources.ofBackup(inherited.resources()))));
@@ -193,9 +215,9 @@ public final class BackupResources {
         return template;
     }
 
-    private V1PodSpec pod(List<String> retention) {
+    private V1PodSpec pod(String command, List<String> retention) {
         var access = seen.spec().access();
-        var container = program(CONTAINER, image, arguments(access, retention));
+        var container = program(CONTAINER, image, arguments(command, access, retention));
         container.addEnvItem(new V1EnvVar().name("NETWORK_WAIT_SECONDS").value(NETWORK_WAIT_SECONDS));
         access.mount(container);
         var spec = new V1PodSpec()
@@ -219,7 +241,7 @@ public final class BackupResources {
         if (source.resource().isPresent()) {
             container.addVolumeMountsItem(
                     new V1VolumeMount().name(CLUSTER).mountPath(CLUSTER_MOUNT).readOnly(true));
-            spec.addVolumesItem(Pods.configMapVolume(CLUSTER, BackupNames.common(seen.meta())));
+            spec.addVolumesItem(Pods.configMapVolume(CLUSTER, clusterMap()));
         }
         return spec.addContainersItem(container);
     }
@@ -248,10 +270,10 @@ public final class BackupResources {
         return text.replace("$", "$$");
     }
 
-    private List<String> arguments(SnapshotAccess access, List<String> retention) {
+    private List<String> arguments(String command, SnapshotAccess access, List<String> retention) {
         var arguments = new ArrayList<>(List.of(
                 "snapshot",
-                "save",
+                command,
                 "--cluster",
                 seen.meta().namespace() + "/" + source.name(),
                 "--endpoints",

@@ -23,13 +23,17 @@ public record BackupStatus(
         @Description("One of Working, Waiting, Suspended or Failing. See the Ready condition for details.") @Nullable
         String phase,
 
-        @Description("The public keys of the encrypted snapshots, as of the most recent one.") @Nullable
+        @Description("The public keys of the encrypted files.") @Nullable
         Keys encryption,
 
         @Description("The state of the continuous backup.") @Nullable
         Continuous continuous) {
 
-    public BackupStatus inPhase(String next) {
+    BackupStatus withKeys(Keys next) {
+        return new BackupStatus(snapshot, lastVerified, cron, job, phase, next, continuous);
+    }
+
+    BackupStatus inPhase(String next) {
         return new BackupStatus(snapshot, lastVerified, cron, job, next, encryption, continuous);
     }
 
@@ -53,7 +57,8 @@ public record BackupStatus(
             @Description("The periods to which the cluster can be restored, oldest first.")
             List<Period> periods,
 
-            @Description("Seconds since the store last had all changes; 0 while the uploader keeps up.") @Nullable
+            @Description("Seconds since the store last had all changes, rounded down to minutes. Absent if unknown.")
+            @Nullable
             Long lagSeconds) {}
 
     /** A snapshot, and all changes after it up to a revision. */
@@ -61,7 +66,9 @@ public record BackupStatus(
             @Description("The earliest time. Absent if only revisions can be named.") @Nullable
             Instant from,
 
-            @Description("The latest time.") @Nullable Instant until,
+            @Description("The latest time. It is not updated while no client writes.") @Nullable
+            Instant until,
+
             @Description("The earliest revision.") long fromRevision,
             @Description("The latest revision.") long toRevision) {}
 

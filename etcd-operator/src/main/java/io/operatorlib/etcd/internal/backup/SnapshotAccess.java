@@ -31,6 +31,8 @@ public record SnapshotAccess(
         @Nullable StoreSpec store,
         @Nullable SnapshotVolume volume,
         @Nullable SnapshotEncryption encryption) {
+    static final String KEYS_OPTION = "--keys";
+
     private static final String VOLUME = "snapshots";
     private static final String MOUNT = "/snapshots";
     private static final String CREDENTIALS = "store-credentials";
@@ -188,7 +190,7 @@ public record SnapshotAccess(
     public List<String> options() {
         var options = new ArrayList<String>();
         if (encryption != null) {
-            add(options, "--keys", AGE_KEYS_MOUNT);
+            add(options, KEYS_OPTION, AGE_KEYS_MOUNT);
         }
         if (store == null) {
             return options;

@@ -38,7 +38,7 @@ public record SnapshotSource(
 
     private static final Pattern HOST = Pattern.compile("(?:[a-z]+://)?([^/:]+).*");
 
-    static SnapshotSource of(Observed<BackupSpec, BackupStatus> seen) {
+    public static SnapshotSource of(Observed<BackupSpec, BackupStatus> seen) {
         String name = name(seen.resource());
         String domain = "." + seen.meta().namespace() + ".svc";
         var given = Objects.requireNonNullElse(seen.spec().endpoints(), List.<String>of());
@@ -97,6 +97,11 @@ public record SnapshotSource(
         String svc = "[.]svc([.]cluster[.]local)?";
         return url.matches("https?://(" + name + "(" + CLIENT + ")?(" + namespace + "(" + svc + ")?)?|[-a-z0-9]+[.]"
                 + name + namespace + svc + ")(:[0-9]+)?/?");
+    }
+
+    /** Tells whether it is an EtcdCluster that exists. */
+    public boolean isManaged() {
+        return resource.isPresent();
     }
 
     /** Tells whether it is an EtcdCluster none of whose members has voted yet. */
@@ -161,7 +166,7 @@ public record SnapshotSource(
     }
 
     /** Tells whether the cluster has no members that could be asked. */
-    boolean hibernated() {
+    public boolean hibernated() {
         return resource.filter(cluster -> cluster.size() == 0).isPresent();
     }
 }

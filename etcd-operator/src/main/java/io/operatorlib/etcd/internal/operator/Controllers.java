@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.operator;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -16,6 +17,7 @@ import io.operatorlib.etcd.EtcdAct;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.Backups;
+import io.operatorlib.etcd.internal.backup.KeyReport;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
@@ -31,6 +33,9 @@ import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.continuous.CatchUp;
+import io.operatorlib.etcd.internal.continuous.ContinuousBackup;
+import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
@@ -50,6 +55,8 @@ import io.operatorlib.etcd.internal.takeback.DeletionProtection;
 import io.operatorlib.etcd.internal.takeback.ReturnedBackups;
 import io.operatorlib.etcd.internal.takeback.TakeBack;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** The controllers of the operator, one for each kind of custom resource. */
 public final class Controllers {
@@ -62,6 +69,7 @@ public final class Controllers {
     /** A CronJob owns the Jobs that it starts, so all Jobs are watched rather than owned. */
     public static final ControllerOptions BACKUP_OPTIONS = ControllerOptions.of(BackupSpec.KIND)
             .plansMay(V1Job.class, "create", "patch", "delete")
+            .plansMay(V1Deployment.class, "get", "create", "patch", "delete")
             .plansMay(V1Pod.class, "create", "patch");
 
     private Controllers() {}
@@ -77,7 +85,16 @@ public final class Controllers {
 
     /** @param readsNodes whether it has the cluster-wide permission for that */
     public static Controller<ClusterSpec, ClusterStatus> clusters(Etcd etcd, OperatorImage image, boolean readsNodes) {
+        return clusters(etcd, image, readsNodes, Optional.empty());
+    }
+
+    /** @param uploaders empty for an operator without backups */
+    public static Controller<ClusterSpec, ClusterStatus> clusters(
+            Etcd etcd, OperatorImage image, boolean readsNodes, Optional<Uploaders> uploaders) {
         var controller = Controller.of(ClusterSpec.KIND);
+        if (uploaders.isPresent()) {
+            controller = CatchUp.observedBy(controller, etcd, uploaders.get());
+        }
         if (readsNodes) {
             controller = controller.watches(NodeView.SELECTION, (cluster, node) -> true);
         }
@@ -107,12 +124,17 @@ public final class Controllers {
                         .gauges(ClusterGauges::of))
                 .reconcile(seen -> PlatformIds.detect(seen)
                         .orElseGet(() -> ClusterReconciler.plan(
-                                seen, image.in(seen), readsNodes ? seen.watched(NodeView.class) : List.of())));
+                                seen,
+                                image.in(seen),
+                                readsNodes ? seen.watched(NodeView.class) : List.of(),
+                                uploaders.isPresent())));
         return DeletionProtection.of(TakeBack.watchedBy(RequestLabels.guardClusters(clusters)));
     }
 
-    public static Controller<?, ?> backups(OperatorImage image) {
-        return ReturnedBackups.of(Backups.controller(image));
+    public static Controller<?, ?> backups(OperatorImage image, Uploaders uploaders) {
+        var backups = ContinuousBackup.addTo(Backups.controller(image), image, uploaders);
+        var reconciler = Objects.requireNonNull(backups.reconciler());
+        return ReturnedBackups.of(backups.reconcile(seen -> KeyReport.addCondition(reconciler.reconcile(seen))));
     }
 
     public static Controller<?, ?> restores(OperatorImage image) {

@@ -16,6 +16,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.cluster.view.Extensions;
+import io.operatorlib.etcd.internal.continuous.CatchUp;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
@@ -48,6 +49,15 @@ public final class ClusterReconciler {
     /** @param nodes all nodes; empty if the operator may not read them */
     public static Plan<ClusterStatus> plan(
             Observed<ClusterSpec, ClusterStatus> seen, Optional<String> operatorImage, List<NodeView> nodes) {
+        return plan(seen, operatorImage, nodes, /* observesUploaders= */ false);
+    }
+
+    /** @param observesUploaders whether the observation has what {@link CatchUp} reads */
+    public static Plan<ClusterStatus> plan(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            Optional<String> operatorImage,
+            List<NodeView> nodes,
+            boolean observesUploaders) {
         if (seen.deleting()) {
             return Plan.withoutStatus(); // Kubernetes deletes what the cluster owns; that needs no quorum
         }
@@ -61,6 +71,11 @@ public final class ClusterReconciler {
         var contributions = new ArrayList<>(state.ask(view));
         refusal.map(Contribution.NONE::with).ifPresent(contributions::add);
         var arbiter = new Arbiter(contributions, view.now());
+        if (observesUploaders && arbiter.wouldDelay(Hold.Kind.UPLOAD)) {
+            // its deadline runs only from the time at which nothing else is in the way
+            contributions.add(CatchUp.hold(view));
+            arbiter = new Arbiter(contributions, view.now());
+        }
         var disruption = new Disruption(view, contributions, arbiter);
         if (state instanceof Lifecycle.Observing) {
             return disruption.plan();

@@ -7,6 +7,7 @@ import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -31,7 +32,9 @@ public final class ReturnedBackups {
             for (var selection : whole) {
                 for (KubernetesObject left : seen.watched(selection.type())) {
                     var metadata = Ownership.change(Ownership.meta(left.getMetadata()), seen, true);
-                    adoptions = applies(plan, left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
+                    adoptions = applies(plan.steps(), left)
+                            ? adoptions.patch(left, Map.of("metadata", metadata))
+                            : adoptions;
                 }
             }
             return adoptions.and(plan);
@@ -47,12 +50,14 @@ public final class ReturnedBackups {
         });
     }
 
-    private static boolean applies(Plan<?> plan, KubernetesObject left) {
-        return plan.steps().stream()
-                .anyMatch(step -> step instanceof Step.Apply apply
-                        && left.getClass().isInstance(apply.object())
-                        && Objects.equals(
-                                apply.object().getMetadata().getName(),
-                                left.getMetadata().getName()));
+    private static boolean applies(List<Step> steps, KubernetesObject left) {
+        return steps.stream()
+                .anyMatch(step -> step instanceof Step.Independent group
+                        ? applies(group.steps(), left)
+                        : step instanceof Step.Apply apply
+                                && left.getClass().isInstance(apply.object())
+                                && Objects.equals(
+                                        apply.object().getMetadata().getName(),
+                                        left.getMetadata().getName()));
     }
 }

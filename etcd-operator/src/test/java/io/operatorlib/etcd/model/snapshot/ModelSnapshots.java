@@ -51,6 +51,19 @@ public final class ModelSnapshots {
         return List.copyOf(stored);
     }
 
+    public ModelUploaders uploaders() {
+        return model.uploaders();
+    }
+
+    boolean isAvailable() {
+        return available;
+    }
+
+    /** Stores the snapshot with which an uploader begins. */
+    void add(Map<String, String> keys) {
+        stored.add(new Snapshot("snapshot-" + stored.size() + ".db", keys));
+    }
+
     /** Makes the store answer, or refuse each request. */
     public void available(boolean whether) {
         available = whether;
@@ -68,6 +81,9 @@ public final class ModelSnapshots {
 
     /** Starts one of the programs. */
     public ModelContainers.Program start(ModelContainers.Start<DataDir> start) {
+        if (start.container().command().get(2).equals("follow")) {
+            return uploaders().start(start, this, scheduler);
+        }
         var run = new Run(start);
         scheduler.fork("snapshot", () -> {
             try {

@@ -21,6 +21,8 @@ public final class StorageControllers {
             "etcdclusters",
             "etcdbackups",
             "etcdrestores",
+            "deployments",
+            "replicasets",
             "jobs");
 
     private static final String PROVISIONER = "operatorlib.io/model";

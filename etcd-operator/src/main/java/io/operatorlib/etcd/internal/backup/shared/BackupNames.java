@@ -56,6 +56,16 @@ public final class BackupNames {
         return limited(backup.name(), "-backup");
     }
 
+    /** The name of the ConfigMap with the EtcdCluster, if the backup is encrypted. */
+    public static String clusterCopy(Meta backup) {
+        return limited(backup.name(), "-backup-cluster");
+    }
+
+    /** The name of the Deployment of a continuous backup, and of the ConfigMap that owns it. */
+    public static String uploader(Meta backup) {
+        return limited(backup.name(), "-uploader");
+    }
+
     /** The name of the Job for a spec: another spec gives another Job. */
     public static String job(Meta backup, String spec) {
         return limited(backup.name(), "-" + hash(spec));

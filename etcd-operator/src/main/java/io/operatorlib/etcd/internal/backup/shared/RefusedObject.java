@@ -12,6 +12,13 @@ public final class RefusedObject {
 
     private RefusedObject() {}
 
+    /** Tells whether the last failure of a backup concerns its uploader, and not its snapshots. */
+    public static boolean isOfUploader(Observed<?, ?> seen) {
+        String name = BackupNames.uploader(seen.meta());
+        return seen.lastOutcome() instanceof Outcome.Failed failed
+                && (failed.concerns("Deployment", name) || failed.concerns("ConfigMap", name));
+    }
+
     /** The condition {@code Ready} for a resource of this kind; empty if nothing is refused. */
     public static Optional<Condition> ready(Observed<?, ?> seen, String kind) {
         if (!(seen.lastOutcome() instanceof Outcome.Failed failed) || failed.dryRun()) {

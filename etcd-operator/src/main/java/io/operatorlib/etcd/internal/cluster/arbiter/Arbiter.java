@@ -94,6 +94,7 @@ public final class Arbiter {
             case COPY -> alarm ? Set.of() : Set.of(STALL);
             case UNCHECKED -> alarm ? Set.of() : Set.of(JOIN, RECONFIGURATION, STALL, RESTART, REMOVAL);
             case HASHING -> Set.of(STALL, RESTART);
+            case UPLOAD -> Set.of(DROP_HISTORY, Impact.REPLACE_CLUSTER);
         };
         return blocked.contains(impact);
     }
@@ -122,6 +123,11 @@ public final class Arbiter {
     /** The granted proposals, in the order of their priorities. */
     public List<Proposal> granted() {
         return List.copyOf(granted);
+    }
+
+    /** Tells whether a further hold of this kind would make a granted proposal wait. */
+    public boolean wouldDelay(Hold.Kind hold) {
+        return granted.stream().anyMatch(proposal -> blocks(hold, proposal.priority(), proposal.impact()));
     }
 
     /** What a proposal waits for; empty if it is granted. */

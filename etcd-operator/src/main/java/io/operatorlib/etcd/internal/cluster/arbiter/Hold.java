@@ -32,7 +32,9 @@ public record Hold(Kind kind, Report cause, Optional<Instant> deadline, Set<Stri
         /** The data has not been compared or measured since the last edit, or a certificate is missing. */
         UNCHECKED,
         /** The members are hashing their data, or are about to. */
-        HASHING
+        HASHING,
+        /** A continuous backup has not read all changes yet. It always has a deadline. */
+        UPLOAD
     }
 
     public static Hold of(Kind kind, Report cause) {

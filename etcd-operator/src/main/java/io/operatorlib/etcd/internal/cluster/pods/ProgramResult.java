@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,10 @@ public sealed interface ProgramResult {
             boolean verified,
             @Nullable String verification,
             @Nullable String warning,
-            @Nullable String retentionFailure)
+            @Nullable String retentionFailure,
+            List<String> keys,
+            List<String> neededKeys,
+            List<String> missingKeys)
             implements ProgramResult {}
 
     /**
@@ -63,6 +68,9 @@ public sealed interface ProgramResult {
             @Nullable String verification,
             @Nullable String warning,
             @Nullable String retentionFailure,
+            @Nullable List<String> keys,
+            @Nullable List<String> neededKeys,
+            @Nullable List<String> missingKeys,
             @Nullable String reason,
             @Nullable String message) {}
 
@@ -106,7 +114,10 @@ public sealed interface ProgramResult {
                     Boolean.TRUE.equals(line.verified()),
                     line.verification(),
                     line.warning(),
-                    line.retentionFailure()));
+                    line.retentionFailure(),
+                    Objects.requireNonNullElse(line.keys(), List.of()),
+                    Objects.requireNonNullElse(line.neededKeys(), List.of()),
+                    Objects.requireNonNullElse(line.missingKeys(), List.of())));
         }
         String reason = line.reason();
         if (reason == null) {

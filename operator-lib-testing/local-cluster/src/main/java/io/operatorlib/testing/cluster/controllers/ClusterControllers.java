@@ -109,6 +109,14 @@ public final class ClusterControllers {
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
+    /** Starts only what creates the pods of Deployments. */
+    public static RunningOperator ofDeployments(KubeApi kubeApi, Scheduler scheduler) {
+        return Operator.named("kube-controller-manager")
+                .controller(ReplicaSets.controller().workers(1))
+                .controller(new Deployments().controller().workers(1))
+                .start(OperatorEnvironment.of(kubeApi, scheduler));
+    }
+
     /** Starts only the controllers of workloads, and one that reports their pods as ready or succeeded without a kubelet. */
     public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler) {
         return ofWorkloads(kubeApi, scheduler, pod -> false);

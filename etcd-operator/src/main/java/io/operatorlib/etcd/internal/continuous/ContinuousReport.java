@@ -1,0 +1,148 @@
+package io.operatorlib.etcd.internal.continuous;
+
+import io.operatorlib.Condition;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.internal.backup.BackupReport;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
+import io.operatorlib.etcd.internal.backup.BackupStatus;
+import io.operatorlib.etcd.internal.backup.KeyReport;
+import io.operatorlib.etcd.internal.backup.shared.BackupNames;
+import io.operatorlib.etcd.internal.backup.shared.RefusedObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Adds the state of the uploader to the report about the snapshots of a backup.
+ *
+ * <p><b>Guarantees.</b> The condition {@code Continuous} is true only if a pod with the declared settings has answered that the
+ * store is up to date. Unless the backup is suspended, {@code Ready} is never better than that.
+ */
+record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> snapshots) {
+    private static final String CONDITION = "Continuous";
+
+    /** A former pod takes up to 30 seconds to stop, and a new one some more to listen. */
+    private static final Duration START = Duration.ofMinutes(1);
+
+    Plan<BackupStatus> suspended(String why) {
+        return addStatus(
+                Condition.of(CONDITION, false, "Suspended", "no changes are stored: " + why), Optional.empty());
+    }
+
+    Plan<BackupStatus> pending(String message) {
+        return failed("Pending", message);
+    }
+
+    Plan<BackupStatus> failed(String reason, String message) {
+        return notReady(reason, message, Optional.empty());
+    }
+
+    /**
+     * The report while an uploader should run.
+     *
+     * @param pod the one with the declared settings
+     * @param since when these were declared
+     */
+    Plan<BackupStatus> running(Optional<UploaderPod> pod, Instant since) {
+        String name = BackupNames.uploader(seen.meta());
+        if (pod.isPresent()) {
+            return UploaderState.find(seen, pod.get()).map(this::answered).orElseGet(() -> silent(pod.get()));
+        }
+        var refusal = RefusedObject.ready(seen, "EtcdBackup").filter(any -> RefusedObject.isOfUploader(seen));
+        if (refusal.isPresent()) {
+            return failed(refusal.get().reason(), refusal.get().message());
+        }
+        return isStarting(since)
+                ? pending("the uploader is starting")
+                : failed(
+                        "PodNotRunning",
+                        "the Deployment " + name + " has no pod with the present settings: a quota or a policy may"
+                                + " refuse it. kubectl describe deployment " + name + " shows the cause");
+    }
+
+    private boolean isStarting(Instant since) {
+        return seen.now().isBefore(since.plus(START));
+    }
+
+    private Plan<BackupStatus> silent(UploaderPod pod) {
+        if (!pod.runs() && (!pod.trouble().isEmpty() || !isStarting(pod.madeAt()))) {
+            return failed(
+                    "PodNotRunning",
+                    "the pod " + pod.name() + " does not run: "
+                            + (pod.trouble().isEmpty()
+                                    ? "kubectl describe pod " + pod.name() + " shows the cause"
+                                    : pod.trouble()));
+        }
+        if (pod.runs()
+                && seen.externalState(UploaderState.class) instanceof ExternalState.Unknown<UploaderState> unknown) {
+            if (unknown.pending()) { // the status stays as it is until the poll has ended
+                return new Plan<>(
+                        null,
+                        snapshots.steps(),
+                        List.of(),
+                        List.of(),
+                        snapshots.finalizers(),
+                        snapshots.requeueAfter());
+            }
+            if (!isStarting(pod.madeAt())) {
+                return failed(
+                        "UploaderUnreachable",
+                        "the state of the pod " + pod.name() + " is unknown: " + unknown.reason()
+                                + ". Network policies must let the operator reach its port " + Uploaders.PORT);
+            }
+        }
+        return pending("the uploader is starting");
+    }
+
+    private Plan<BackupStatus> answered(UploaderState state) {
+        var known = Optional.of(state).filter(UploaderState::restorable);
+        var failure = state.failure();
+        if (failure != null) {
+            return notReady(failure.reason(), failure.message(), known);
+        }
+        if (!state.restorable()) {
+            return pending("the uploader waits for a snapshot that the changes can follow");
+        }
+        if (state.lagSeconds() > 0) {
+            return notReady(
+                    "Lagging",
+                    "the store is more than " + UploaderState.LAGGING.toSeconds()
+                            + " seconds behind the cluster: see the log of the pod " + state.pod(),
+                    known);
+        }
+        return addStatus(Condition.of(CONDITION, true, "Uploading", "the store has the changes of the cluster"), known);
+    }
+
+    private Plan<BackupStatus> notReady(String reason, String message, Optional<UploaderState> state) {
+        return BackupReport.addShortfall(
+                addStatus(Condition.of(CONDITION, false, reason, message), state), reason, message);
+    }
+
+    /** Without a state, the last known periods stay: they are needed most when the cluster is gone. */
+    private Plan<BackupStatus> addStatus(Condition condition, Optional<UploaderState> state) {
+        var status = Objects.requireNonNull(snapshots.status());
+        var before = seen.status()
+                .map(BackupStatus::continuous)
+                .map(BackupStatus.Continuous::periods)
+                .orElse(List.of());
+        var periods = state.map(UploaderState::periods)
+                .filter(now -> !withoutEnds(now).equals(withoutEnds(before)))
+                .orElse(before);
+        var next = status.with(new BackupStatus.Continuous(
+                periods, state.map(UploaderState::lagSeconds).orElse(null)));
+        var plan = snapshots.and(Plan.of(next)).condition(condition);
+        return state.map(known -> KeyReport.update(plan, known.neededKeys(), known.missingKeys()))
+                .orElse(plan);
+    }
+
+    /** The end of a period also moves while no client writes, which is worth no write of the status. */
+    private static List<BackupStatus.Period> withoutEnds(List<BackupStatus.Period> periods) {
+        return periods.stream()
+                .map(period -> new BackupStatus.Period(period.from(), null, period.fromRevision(), period.toRevision()))
+                .toList();
+    }
+}

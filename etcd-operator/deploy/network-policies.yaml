@@ -24,6 +24,11 @@ spec:
           podSelector:
             matchExpressions: [{key: app, operator: In, values: [etcd, etcd-restore]}]
       ports: [{port: 2379}]
+    - to:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels: {app: etcd-backup}
+      ports: [{port: 2383}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -56,6 +61,24 @@ spec:
     - to:
         - podSelector: *members
       ports: [{port: 2379}, {port: 2380}, {port: 2382}]
+---
+# for continuous backups, whose state the operator polls
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: etcd-uploaders
+  namespace: shop
+spec:
+  podSelector:
+    matchLabels: {app: etcd-backup}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: etcd-operator}
+          podSelector:
+            matchLabels: {app: etcd-operator}
+      ports: [{port: 2383}]
 ---
 # for backups, and for members: the first member of a restored cluster fetches the snapshot
 apiVersion: networking.k8s.io/v1

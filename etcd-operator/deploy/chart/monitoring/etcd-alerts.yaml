@@ -202,6 +202,24 @@ groups:
           summary: "The EtcdBackup {{ $labels.namespace }}/{{ $labels.name }} fails"
           runbook_url: docs/etcd-operator/alerts.md#etcdbackupfailing
 
+      - alert: EtcdContinuousBackupBehind
+        expr: |
+          max by (namespace, name) (etcd_backup_continuous_current) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The EtcdBackup {{ $labels.namespace }}/{{ $labels.name }} lacks the latest changes of its cluster"
+          runbook_url: docs/etcd-operator/alerts.md#etcdcontinuousbackupbehind
+
+      - alert: EtcdBackupKeyMissing
+        expr: |
+          max by (namespace, name) (etcd_backup_keys_missing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The EtcdBackup {{ $labels.namespace }}/{{ $labels.name }} keeps files that its keys cannot decrypt"
+          runbook_url: docs/etcd-operator/alerts.md#etcdbackupkeymissing
+
       # A snapshot has an hour to finish, and a schedule that was suspended has a day to catch up.
       - alert: EtcdBackupTooOld
         expr: |

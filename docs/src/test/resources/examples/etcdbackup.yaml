@@ -22,6 +22,9 @@ spec:
     keep: 14
     maxAgeDays: 90
     suspend: false
+    continuous: true
+  encryption: {secret: backup-keys}
+  compression: gzip
   timeoutSeconds: 600
 ---
 apiVersion: etcd.database.coreos.com/v1

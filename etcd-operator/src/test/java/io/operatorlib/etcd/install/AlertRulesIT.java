@@ -43,6 +43,7 @@ final class AlertRulesIT {
     private static final String HAS_LEADER = "etcd_server_has_leader";
     private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
     private static final String OVERDUE = "etcd_backup_overdue_timestamp_seconds";
+    private static final String CURRENT = "etcd_backup_continuous_current";
     private static final String LEADS = "leader_election_master_status{name='etcd-operator'}";
     private static final String WAITING = "workqueue_depth{controller='etcdcluster',priority='0'}";
     private static final String BUSY = "controller_runtime_active_workers{controller='etcdcluster'}";
@@ -137,6 +138,8 @@ final class AlertRulesIT {
     private static List<Firing> ofBackupsAndTheOperator() {
         return List.of(
                 new Firing("EtcdBackupFailing", BACKUP, state("a Job failed").backupPhase("Failing")),
+                new Firing("EtcdContinuousBackupBehind", BACKUP, state("a lag").backup(CURRENT, "0")),
+                new Firing("EtcdBackupKeyMissing", BACKUP, state("removed").backup("etcd_backup_keys_missing", "1")),
                 new Firing("EtcdBackupTooOld", BACKUP, state("not verified").backup(OVERDUE, "-3600")),
                 new Firing("OperatorDown", JOB, state("no pod").withoutOperator()),
                 new Firing(
@@ -263,6 +266,7 @@ final class AlertRulesIT {
                 state("an election").members(HAS_LEADER, "1x20 0 1"),
                 state("three elections").members(LEADER_CHANGES, "1x20 2 3 4"),
                 state("the operator frees space").cluster(NOSPACE, "0x20 1x2 0").cluster(SIZE, "79x15 100x8 10"),
+                state("the uploader restarts").backup(CURRENT, "1x20 0x2 1").backup("etcd_backup_keys_missing", "0"),
                 state("a snapshot takes long").backupPhase("Waiting").backup(OVERDUE, "0"));
         checkSilent(states.stream().map(state -> state.lasting(55)).toList());
     }

@@ -64,6 +64,7 @@ final class NetworkPoliciesTest {
         "a pod with the operator's label, member, 2379",
         "a member elsewhere, member, 2380",
         "backup, member, 2380",
+        "application, backup, 2383",
         "monitoring, member, 2379",
         "member, object store, 22"
     })

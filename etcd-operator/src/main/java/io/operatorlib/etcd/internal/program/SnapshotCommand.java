@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
 import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
+import io.operatorlib.etcd.internal.continuous.upload.FollowCommand;
 import io.operatorlib.etcd.internal.snapshot.Arguments;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.FetchCommand;
@@ -145,6 +146,7 @@ public final class SnapshotCommand {
             case "save" -> SaveCommand.run(arguments, progress);
             case "fetch" -> FetchCommand.run(arguments, progress);
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
+            case "follow" -> FollowCommand.run(arguments, progress);
             case "replay" -> ReplayCommand.run(arguments, progress);
             case "list" -> list(arguments, progress);
             default -> throw Arguments.usage("no such command: snapshot " + arguments.command());

@@ -75,7 +75,7 @@ public record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) im
     }
 
     /** The client URLs of a member with the scheme that the user gave, so that a password is never sent less protected. */
-    private static List<URI> urls(Member voter, URI given) {
+    public static List<URI> urls(Member voter, URI given) {
         var urls = new ArrayList<URI>();
         for (String text : voter.getClientURLsList()) {
             try {

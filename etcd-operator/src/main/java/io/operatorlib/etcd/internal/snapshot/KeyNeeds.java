@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
@@ -15,28 +16,40 @@ import java.util.TreeSet;
  * @param needed includes the missing ones
  * @param missing those of the owner's snapshots that no present key opens. Other owners may have their own Secrets.
  */
-record KeyNeeds(List<String> needed, List<String> missing) {
+public record KeyNeeds(List<String> needed, List<String> missing) {
     /** A termination message has room for so many. */
     private static final int MOST_MISSING = 8;
 
     /** @param saved the newest snapshot, which is encrypted to all present keys */
     static KeyNeeds find(SnapshotStore store, Manifest saved) {
         var present = saved.keys();
-        var needed = new TreeSet<String>();
-        var missing = new LinkedHashSet<String>();
+        var files = new ArrayList<List<String>>();
         for (String folder : List.of(saved.cluster(), saved.cluster() + Expiry.BEFORE_RESTORE)) {
             var listing = new Catalog(store, folder).list();
             if (listing.unreadable().stream().anyMatch(any -> Encoding.isEncrypted(any.key()))) {
-                needed.addAll(present);
+                present.forEach(key -> files.add(List.of(key)));
             }
             for (var snapshot : listing.snapshots()) {
                 var manifest = snapshot.manifest();
-                var opening = manifest.keys().stream().filter(present::contains).toList();
-                if (opening.isEmpty() && (manifest.owner() + "/").startsWith(saved.owner() + "/")) {
-                    missing.addAll(manifest.keys());
-                } else if (opening.size() < present.size() || present.size() == 1) {
-                    needed.addAll(opening);
+                if ((manifest.owner() + "/").startsWith(saved.owner() + "/")
+                        || manifest.keys().stream().anyMatch(present::contains)) {
+                    files.add(manifest.keys());
                 }
+            }
+        }
+        return of(present, files);
+    }
+
+    /** @param files for each file, the keys that open it */
+    public static KeyNeeds of(List<String> present, List<List<String>> files) {
+        var needed = new TreeSet<String>();
+        var missing = new LinkedHashSet<String>();
+        for (var keys : files) {
+            var opening = keys.stream().filter(present::contains).toList();
+            if (opening.isEmpty()) {
+                missing.addAll(keys);
+            } else if (opening.size() < present.size() || present.size() == 1) {
+                needed.addAll(opening);
             }
         }
         var newest = missing.stream().limit(MOST_MISSING).sorted().toList();

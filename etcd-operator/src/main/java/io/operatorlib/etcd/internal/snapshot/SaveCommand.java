@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SaveCommand {
     /** The owner of snapshots for which none is named. */
-    private static final String COMMAND = "snapshot save";
+    public static final String COMMAND = "snapshot save";
 
     /** A second attempt helps after a compaction or with another member, and a third if both happen. */
     private static final int ATTEMPTS = 3;

@@ -48,6 +48,7 @@ public record AuthClient(Channel channel, Duration deadline) implements EtcdAuth
             .build();
 
     private static final int ENABLED_FIELD = 2;
+    private static final int REVISION_FIELD = 3;
 
     @Override
     public State read(Predicate<String> users, Predicate<String> roles) {
@@ -62,7 +63,7 @@ public record AuthClient(Channel channel, Duration deadline) implements EtcdAuth
                     reader().roleList(AuthRoleListRequest.getDefaultInstance()).getRolesList()) {
                 allRoles.put(role, roles.test(role) ? permissionsOf(role) : List.of());
             }
-            return new State(isEnabled(), allUsers, allRoles);
+            return new State(isEnabled(readStatus()), allUsers, allRoles);
         });
     }
 
@@ -70,12 +71,20 @@ public record AuthClient(Channel channel, Duration deadline) implements EtcdAuth
         return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
     }
 
-    private boolean isEnabled() {
+    private UnknownFieldSet readStatus() {
         return ClientCalls.blockingUnaryCall(
-                        channel, STATUS, reader().getCallOptions(), UnknownFieldSet.getDefaultInstance())
-                .getField(ENABLED_FIELD)
-                .getVarintList()
-                .contains(1L);
+                channel, STATUS, reader().getCallOptions(), UnknownFieldSet.getDefaultInstance());
+    }
+
+    private static boolean isEnabled(UnknownFieldSet status) {
+        return status.getField(ENABLED_FIELD).getVarintList().contains(1L);
+    }
+
+    /** A text that changes with users and roles, and when authentication is turned on or off. gRPC's errors are not translated. */
+    public String readVersion() {
+        var status = readStatus();
+        return (isEnabled(status) ? "on" : "off")
+                + status.getField(REVISION_FIELD).getVarintList();
     }
 
     private List<String> rolesOf(String user) {

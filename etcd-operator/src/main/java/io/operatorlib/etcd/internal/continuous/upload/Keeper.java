@@ -1,0 +1,214 @@
+package io.operatorlib.etcd.internal.continuous.upload;
+
+import com.google.common.collect.Comparators;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the store, takes the snapshots from which a replay starts, and deletes expired segments. */
+final class Keeper {
+    private static final Logger LOG = Logger.getLogger(Keeper.class.getName());
+
+    /** A replay needs disk for all changes since its snapshot. */
+    static final long MAX_REPLAY_BYTES = 1L << 30;
+
+    /** One request, which shows whether the schedule has added or deleted a snapshot. */
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(15);
+
+    /** A request for each manifest and for each 1,000 segments. It shows files that were lost. */
+    private static final Duration BETWEEN_LISTINGS = Duration.ofMinutes(15);
+
+    private static final Duration STORE_WORK = Duration.ofMinutes(2);
+
+    /** The pause doubles with each snapshot, so that users who change all the time do not fill the store. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+    /** Snapshots of a large database take at most a fifth of the time. */
+    private static final int PAUSE_FACTOR = 4;
+
+    /** In one step, so that a snapshot does not wait for the deletion of a day's segments. */
+    private static final int MAX_DELETIONS = 200;
+
+    /** After this time an unfinished upload belongs to a process that is gone. */
+    private static final Duration ABANDONED = Duration.ofDays(1);
+
+    private enum Cause {
+        GAP,
+        USERS,
+        SIZE
+    }
+
+    private final String cluster;
+    private final String owner;
+    private final StoreSession session;
+    private final Inventory inventory;
+    private final Runnable snapshot;
+    private final InstantSource clock;
+    private final Pause checkPause;
+    private final Pause listingPause;
+    private final Pause snapshotPause;
+    private final Pause calm;
+    private final Deque<Segment> expired = new ArrayDeque<>();
+    private List<SnapshotStore.Item> files = List.of();
+    private List<String> storedUsers = List.of();
+    private boolean retentionIsDue;
+    private String snapshotsOf = "";
+    private Duration nextPause = FIRST_PAUSE;
+    private @Nullable SnapshotException snapshotFailure;
+
+    Keeper(
+            String cluster,
+            String owner,
+            StoreSession session,
+            Inventory inventory,
+            Runnable snapshot,
+            InstantSource clock) {
+        this.cluster = cluster;
+        this.owner = owner;
+        this.session = session;
+        this.inventory = inventory;
+        this.snapshot = snapshot;
+        this.clock = clock;
+        this.checkPause = new Pause(clock);
+        this.listingPause = new Pause(clock);
+        this.snapshotPause = new Pause(clock);
+        this.calm = new Pause(clock);
+    }
+
+    /** Brings the inventory up to date, if that is due. */
+    void check() {
+        if (checkPause.isOver()) {
+            session.use(STORE_WORK, store -> {
+                var present = store.list(cluster);
+                if (listingPause.isOver() || !present.equals(files)) {
+                    list(store);
+                    files = present;
+                    listingPause.start(BETWEEN_LISTINGS);
+                }
+            });
+            checkPause.start(BETWEEN_CHECKS);
+        }
+    }
+
+    private void listNow() {
+        checkPause.start(Duration.ZERO);
+        listingPause.start(Duration.ZERO);
+        check();
+    }
+
+    private void list(SnapshotStore store) {
+        expired.clear();
+        retentionIsDue = false;
+        inventory.beginListing();
+        var notes = new Notes(store, inventory.folder());
+        storedUsers = notes.readUsers();
+        var items = store.list(inventory.folder());
+        var listing = new Catalog(store, cluster).list();
+        var own = listing.snapshots().stream()
+                .filter(any -> owner.equals(any.manifest().owner()))
+                .toList();
+        inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), items, notes.readKeys(items));
+        listing.passedOver().ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
+        // the newest file may be under way; an older one may get its manifest back
+        retentionIsDue = listing.unreadable().isEmpty()
+                && !own.isEmpty()
+                && listing.withoutManifest().stream()
+                        .allMatch(key -> key.compareTo(own.get(0).key()) > 0);
+    }
+
+    /** A failure does not stop the backup. The next listing leads to another attempt. */
+    void deleteExpired(String clusterId) {
+        boolean first = retentionIsDue;
+        if (first) {
+            expired.addAll(Retention.findExpired(inventory.snapshots(), inventory.segments(), clusterId));
+            retentionIsDue = false;
+        }
+        if (first || !expired.isEmpty()) {
+            try {
+                session.use(STORE_WORK, this::deleteSome);
+            } catch (SnapshotException e) {
+                expired.clear();
+                LOG.warning("old segments were not deleted reason=" + e.reason() + " message=" + e.getMessage());
+            }
+        }
+    }
+
+    private void deleteSome(SnapshotStore store) {
+        for (int count = 0; count < MAX_DELETIONS && !expired.isEmpty(); count++) {
+            store.delete(expired.getFirst().key());
+            inventory.remove(expired.removeFirst());
+        }
+        if (expired.isEmpty()) {
+            inventory.removeUnusedKeys().forEach(new Notes(store, inventory.folder())::deleteKeys);
+            store.deleteUnfinished(inventory.folder(), clock.instant().minus(ABANDONED));
+        }
+    }
+
+    /** Takes a snapshot if one is needed and allowed. It throws for as long as a needed one fails or cannot be taken. */
+    void ensureSnapshot(Source.Position origin, Source.Settings settings) {
+        var users = List.of(settings.clusterId(), settings.users());
+        if (findCause(origin, users).isEmpty()) {
+            snapshotFailure = null;
+            return;
+        }
+        if (settings.alarm()) {
+            // a member cannot be defragmented while it sends a snapshot
+            throw new SnapshotException(
+                    Reason.SnapshotMissing, "a new snapshot is needed, and waits until etcd's alarm is disarmed");
+        }
+        if (snapshotPause.isOver() || !snapshotsOf.equals(origin.clusterId())) {
+            listNow(); // the schedule or another uploader may have taken one
+            snapshotFailure = null;
+            findCause(origin, users).ifPresent(cause -> takeSnapshot(cause, origin.clusterId(), users));
+        } else if (snapshotFailure != null) {
+            throw snapshotFailure;
+        }
+    }
+
+    private Optional<Cause> findCause(Source.Position origin, List<String> users) {
+        if (inventory.hasGap(origin)) {
+            return Optional.of(Cause.GAP);
+        }
+        if (!users.equals(storedUsers)) {
+            return Optional.of(Cause.USERS);
+        }
+        return inventory.weighReplay(origin.clusterId()) > MAX_REPLAY_BYTES
+                ? Optional.of(Cause.SIZE)
+                : Optional.empty();
+    }
+
+    private void takeSnapshot(Cause cause, String clusterId, List<String> users) {
+        LOG.info("taking a snapshot cause=" + cause);
+        if (calm.isOver() || !snapshotsOf.equals(clusterId)) {
+            nextPause = FIRST_PAUSE;
+        }
+        snapshotsOf = clusterId;
+        var began = clock.instant();
+        try {
+            snapshot.run();
+            if (!users.equals(storedUsers)) {
+                session.use(STORE_WORK, store -> new Notes(store, inventory.folder()).writeUsers(users));
+            }
+        } catch (SnapshotException e) {
+            snapshotFailure = e;
+            throw e;
+        } finally {
+            snapshotPause.startAfter(began, PAUSE_FACTOR, nextPause);
+            calm.start(nextPause.plus(LONGEST_PAUSE));
+            nextPause = Comparators.min(nextPause.multipliedBy(2), LONGEST_PAUSE);
+        }
+        listNow();
+    }
+}

@@ -1,0 +1,171 @@
+package io.operatorlib.etcd.internal.continuous.upload;
+
+import com.google.common.collect.Comparators;
+import io.operatorlib.etcd.internal.continuous.log.Period;
+import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
+import io.operatorlib.etcd.internal.snapshot.KeyNeeds;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/** The parts of an uploader, and their report. Each {@link Task} has a thread, so that neither the store nor a snapshot delays the watch. */
+final class Uploader {
+    private static final Logger LOG = Logger.getLogger(Uploader.class.getName());
+
+    /** In the order in which their failures are reported. */
+    enum Task {
+        SHIP(Duration.ofMillis(100), Duration.ofSeconds(2)),
+        FOLLOW(Duration.ofMillis(100), Duration.ofMillis(300)),
+        KEEP(Duration.ofSeconds(1), Duration.ofSeconds(2)),
+        INSPECT(Duration.ofMillis(100), Duration.ofSeconds(1));
+
+        private final Duration whenIdle;
+        private final Duration afterFailure;
+
+        Task(Duration whenIdle, Duration afterFailure) {
+            this.whenIdle = whenIdle;
+            this.afterFailure = afterFailure;
+        }
+    }
+
+    /** A change of the member is no failure of the backup. */
+    private static final Duration FAILOVER = Duration.ofSeconds(5);
+
+    /** Each refused login costs etcd a password hash. */
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(5);
+
+    /** Longer than the kubelet takes to update a mounted Secret. Variables change only with a restart of the container. */
+    private static final Duration MAX_REFUSAL = Duration.ofMinutes(2);
+
+    private record Failure(SnapshotException cause, Instant since) {}
+
+    private final Follower follower;
+    private final Inspector inspector;
+    private final Shipper shipper;
+    private final Keeper keeper;
+    private final Inventory inventory;
+    private final Supplier<Encoding> encodings;
+    private final InstantSource clock;
+    private final Instant started;
+    private final Map<Task, Failure> failures = new ConcurrentSkipListMap<>();
+    private Instant completeAt = Instant.EPOCH;
+
+    Uploader(
+            Follower follower,
+            Inspector inspector,
+            Shipper shipper,
+            Keeper keeper,
+            Supplier<Encoding> encodings,
+            InstantSource clock) {
+        this.follower = follower;
+        this.inspector = inspector;
+        this.shipper = shipper;
+        this.keeper = keeper;
+        this.inventory = shipper.inventory();
+        this.encodings = encodings;
+        this.clock = clock;
+        this.started = clock.instant();
+    }
+
+    /** Does a piece of a task, and returns the time until the next. */
+    Duration step(Task task) {
+        try {
+            boolean busy = switch (task) {
+                case SHIP -> shipper.step();
+                case FOLLOW -> follower.step();
+                case KEEP -> {
+                    keep();
+                    yield false;
+                }
+                case INSPECT -> {
+                    follower.recording().ifPresent(inspector::step);
+                    yield false;
+                }
+            };
+            if (failures.remove(task) != null) {
+                LOG.info("working again task=" + task);
+            }
+            return busy ? Duration.ZERO : task.whenIdle;
+        } catch (SnapshotException e) {
+            var before = failures.get(task);
+            if (before == null || before.cause().reason() != e.reason()) {
+                LOG.warning(
+                        "failed, and retrying task=" + task + " reason=" + e.reason() + " message=" + e.getMessage());
+            }
+            failures.put(task, new Failure(e, before == null ? clock.instant() : before.since()));
+            return task == Task.FOLLOW && e.reason() != Reason.EtcdUnreachable ? AFTER_REFUSAL : task.afterFailure;
+        }
+    }
+
+    private void keep() {
+        keeper.check();
+        follower.recording().ifPresent(recording -> {
+            keeper.deleteExpired(recording.clusterId());
+            if (!failures.containsKey(Task.FOLLOW)) {
+                inspector
+                        .settings(recording.clusterId())
+                        .ifPresent(settings -> keeper.ensureSnapshot(recording.origin(), settings));
+            }
+        });
+    }
+
+    private boolean hasLasted(Failure failure, Duration time) {
+        return !clock.instant().isBefore(failure.since().plus(time));
+    }
+
+    /** The refusal of credentials that only a restart can replace. */
+    Optional<SnapshotException> findLastingRefusal() {
+        return failures.values().stream()
+                .filter(failure -> hasLasted(failure, MAX_REFUSAL))
+                .map(Failure::cause)
+                .filter(cause -> cause.reason() == Reason.EtcdCredentials || cause.reason() == Reason.WrongCredentials)
+                .findFirst();
+    }
+
+    synchronized UploaderReport report() {
+        var recording = follower.recording();
+        long stored =
+                recording.map(any -> inventory.storedRevision(any.clusterId())).orElse(0L);
+        var periods = inventory.periods();
+        Stream.concat(
+                        periods.stream()
+                                .map(Period::until)
+                                .filter(Objects::nonNull)
+                                .map(Instant::parse),
+                        recording.map(any -> any.lastTimeAt(stored)).stream())
+                .forEach(time -> completeAt = Comparators.max(completeAt, time));
+        var lag = Duration.between(completeAt.equals(Instant.EPOCH) ? started : completeAt, clock.instant());
+        var failure = failures.values().stream()
+                .filter(any -> any.cause().reason() != Reason.EtcdUnreachable || hasLasted(any, FAILOVER))
+                .map(Failure::cause)
+                .findFirst();
+        List<String> present = List.of();
+        try {
+            present = encodings.get().keys();
+        } catch (SnapshotException e) {
+            failure = Optional.of(e);
+        }
+        var keys = KeyNeeds.of(present, inventory.keySets());
+        return new UploaderReport(
+                recording.map(Recording::clusterId).orElse(null),
+                recording.map(Recording::received).orElse(0L),
+                stored,
+                Math.max(0, lag.toSeconds()),
+                periods.subList(Math.max(0, periods.size() - UploaderReport.MAX_PERIODS), periods.size()),
+                keys.needed(),
+                keys.missing(),
+                failure.map(cause -> cause.reason().name()).orElse(null),
+                failure.map(Throwable::getMessage).orElse(null));
+    }
+}

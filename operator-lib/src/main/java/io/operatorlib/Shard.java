@@ -1,8 +1,8 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.shard.ResourceSelector;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.selector.ResourceSelector;
 import io.operatorlib.leader.LeaderElection;
 
 /**

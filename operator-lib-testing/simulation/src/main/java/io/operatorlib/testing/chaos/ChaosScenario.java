@@ -10,7 +10,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.Manifests;
-import io.operatorlib.testing.internal.api.Wildcard;
+import io.operatorlib.testing.internal.state.Glob;
 import io.operatorlib.testing.internal.upgrade.UpgradeRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -407,7 +407,7 @@ public final class ChaosScenario<W> {
     }
 
     boolean ignoresEffect(String effect) {
-        return parts.ignoredEffects().stream().anyMatch(pattern -> effect.matches(Wildcard.regex(pattern)));
+        return parts.ignoredEffects().stream().anyMatch(pattern -> Glob.matches(pattern, effect));
     }
 
     void end(W world) {

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.chaos;
 
-import io.operatorlib.testing.internal.api.Wildcard;
 import io.operatorlib.testing.internal.state.Field;
+import io.operatorlib.testing.internal.state.Glob;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ record Exclusions(List<Rule> fields, List<Rule> objects) {
     private static final Pattern RESOURCE = Pattern.compile("[a-z][a-z0-9.-]*");
 
     /** @param resource a plural, with or without its group */
-    record Rule(String resource, String declared, Pattern pattern) {
+    record Rule(String resource, String declared, List<String> globs) {
         Rule {
             if (!RESOURCE.matcher(resource).matches()) {
                 throw new IllegalArgumentException("\"" + resource + "\" is not a resource: use the plural in lower"
@@ -22,7 +22,7 @@ record Exclusions(List<Rule> fields, List<Rule> objects) {
         }
 
         boolean matches(String qualifiedResource, String text) {
-            return covers(qualifiedResource) && pattern.matcher(text).matches();
+            return covers(qualifiedResource) && globs.stream().anyMatch(glob -> Glob.matches(glob, text));
         }
 
         boolean covers(String qualifiedResource) {
@@ -35,7 +35,7 @@ record Exclusions(List<Rule> fields, List<Rule> objects) {
             throw new IllegalArgumentException("\"" + path + "\" is not the path of a field: write it as reports do,"
                     + " such as \"status.history\" or \"spec.ports[*].name\"");
         }
-        return new Exclusions(plus(fields, resource, path, Wildcard.regex(path) + "([.\\[].*)?"), objects);
+        return new Exclusions(plus(fields, resource, path, List.of(path, path + ".*", path + "[*")), objects);
     }
 
     Exclusions withObjects(String resource, String name) {
@@ -43,11 +43,11 @@ record Exclusions(List<Rule> fields, List<Rule> objects) {
             throw new IllegalArgumentException("\"" + name + "\" is not the name of an object: write it without its"
                     + " namespace, such as \"backup-*\"");
         }
-        return new Exclusions(fields, plus(objects, resource, name, Wildcard.regex(name)));
+        return new Exclusions(fields, plus(objects, resource, name, List.of(name)));
     }
 
-    private static List<Rule> plus(List<Rule> rules, String resource, String declared, String regex) {
-        return Stream.concat(rules.stream(), Stream.of(new Rule(resource, declared, Pattern.compile(regex))))
+    private static List<Rule> plus(List<Rule> rules, String resource, String declared, List<String> globs) {
+        return Stream.concat(rules.stream(), Stream.of(new Rule(resource, declared, globs)))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.engine.monitor.ForwardingScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
 
 /** A story of an operator's webhook outside of the cluster, told on any API server. */
 final class WebhookTrial {
@@ -72,7 +72,7 @@ final class WebhookTrial {
     }
 
     /** A clock that can be put back. */
-    private static final class Clock implements Scheduler {
+    private static final class Clock implements ForwardingScheduler {
         private final Scheduler real;
         private volatile Duration offset = Duration.ZERO;
 
@@ -86,28 +86,8 @@ final class WebhookTrial {
         }
 
         @Override
-        public long nanoTime() {
-            return real.nanoTime();
-        }
-
-        @Override
-        public RandomGenerator random() {
-            return real.random();
-        }
-
-        @Override
-        public void sleep(Duration time) throws InterruptedException {
-            real.sleep(time);
-        }
-
-        @Override
-        public Gate gate() {
-            return real.gate();
-        }
-
-        @Override
-        public Task fork(String name, Runnable body) {
-            return real.fork(name, body);
+        public Scheduler delegate() {
+            return real;
         }
     }
 

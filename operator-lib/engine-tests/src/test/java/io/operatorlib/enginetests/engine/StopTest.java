@@ -7,13 +7,12 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.engine.monitor.ForwardingScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A stop that arrives while the operator is still starting its threads. */
@@ -60,39 +59,14 @@ class StopTest {
     }
 
     /** A thread that forks a worker loses the processor before the call returns. */
-    private record PreemptedScheduler(Scheduler inner) implements Scheduler {
+    private record PreemptedScheduler(Scheduler delegate) implements ForwardingScheduler {
         @Override
         public Task fork(String name, Runnable body) {
-            Task task = inner.fork(name, body);
+            Task task = delegate.fork(name, body);
             if (name.startsWith("reconcile-")) {
-                pause(inner, 8);
+                pause(delegate, 8);
             }
             return task;
-        }
-
-        @Override
-        public Instant now() {
-            return inner.now();
-        }
-
-        @Override
-        public long nanoTime() {
-            return inner.nanoTime();
-        }
-
-        @Override
-        public RandomGenerator random() {
-            return inner.random();
-        }
-
-        @Override
-        public void sleep(Duration time) throws InterruptedException {
-            inner.sleep(time);
-        }
-
-        @Override
-        public Gate gate() {
-            return inner.gate();
         }
     }
 }

@@ -1,17 +1,14 @@
 package io.operatorlib.internal.engine.monitor;
 
 import io.operatorlib.spi.Scheduler;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.random.RandomGenerator;
 
 /**
  * A scheduler that remembers which of its threads were ended by an uncaught exception, for example because the class path has
  * an older version of a library. It is used for threads without which the operator cannot work.
  */
-public final class ThreadDeaths implements Scheduler {
+public final class ThreadDeaths implements ForwardingScheduler {
     private final Scheduler scheduler;
     private final List<String> deaths = new CopyOnWriteArrayList<>();
 
@@ -37,37 +34,7 @@ public final class ThreadDeaths implements Scheduler {
     }
 
     @Override
-    public Instant now() {
-        return scheduler.now();
-    }
-
-    @Override
-    public long nanoTime() {
-        return scheduler.nanoTime();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return scheduler.random();
-    }
-
-    @Override
-    public void sleep(Duration time) throws InterruptedException {
-        scheduler.sleep(time);
-    }
-
-    @Override
-    public Gate gate() {
-        return scheduler.gate();
-    }
-
-    @Override
-    public void caught(String where, Throwable thrown) {
-        scheduler.caught(where, thrown);
-    }
-
-    @Override
-    public void externalStateChanged(String what) {
-        scheduler.externalStateChanged(what);
+    public Scheduler delegate() {
+        return scheduler;
     }
 }

@@ -7,6 +7,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.selector.ResourceSelector;
 import io.operatorlib.leader.LeaderElection;
 import java.util.Map;
 

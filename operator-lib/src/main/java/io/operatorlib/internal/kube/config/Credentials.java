@@ -16,10 +16,6 @@ record Credentials(String authorization, TlsIdentity identity, Instant renewal, 
         return authorization.equals(other.authorization) && identity.equals(other.identity);
     }
 
-    Credentials renewedAt(Instant time) {
-        return new Credentials(authorization, identity, time, expiry);
-    }
-
     /** Does not show the secrets. */
     @Override
     public String toString() {

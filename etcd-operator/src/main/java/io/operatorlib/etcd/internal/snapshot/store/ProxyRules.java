@@ -1,22 +1,19 @@
 package io.operatorlib.etcd.internal.snapshot.store;
 
-import com.google.common.net.HostAndPort;
-import com.google.common.net.InetAddresses;
+import io.operatorlib.NoProxy;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
-import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 
 /** Chooses the HTTP proxy for a URL, by the options or by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
 final class ProxyRules {
     private final Map<String, HttpUrl> proxies = new HashMap<>();
-    private final List<String> exceptions;
+    private final String exceptions;
 
     ProxyRules(StoreOptions options) {
         var secret = options.secret();
@@ -25,10 +22,9 @@ final class ProxyRules {
                     .or(() -> variable(secret, scheme + "_proxy"))
                     .ifPresent(url -> proxies.put(scheme, parse(url, secret)));
         }
-        exceptions = Stream.concat(Stream.ofNullable(options.noProxy()), variable(secret, "no_proxy").stream())
-                .flatMap(Pattern.compile("[,\\s]+")::splitAsStream)
-                .map(entry -> entry.toLowerCase(Locale.ROOT))
-                .toList();
+        // in stored resources, ".example.com" includes the host example.com
+        String declared = Objects.toString(options.noProxy(), "").replaceAll("(^|[,\\s])[*]?[.]", "$1");
+        exceptions = declared + "," + variable(secret, "no_proxy").orElse("");
     }
 
     private static Optional<String> variable(StoreSecret secret, String name) {
@@ -52,36 +48,6 @@ final class ProxyRules {
     /** The proxy with its user and password; empty if the URL is reached directly. */
     Optional<HttpUrl> of(HttpUrl url) {
         return Optional.ofNullable(proxies.get(url.scheme()))
-                .filter(proxy -> exceptions.stream().noneMatch(entry -> matches(entry, url)));
-    }
-
-    /** An entry that cannot be read matches nothing: the variable is shared with programs that know other forms. */
-    private static boolean matches(String entry, HttpUrl url) {
-        try {
-            if (entry.contains("/")) {
-                return inNetwork(url.host(), entry);
-            }
-            var parts = HostAndPort.fromString(entry);
-            String host = parts.getHost().replaceFirst("^[*]?[.]", "");
-            if (parts.getPortOrDefault(url.port()) != url.port() || host.isEmpty()) {
-                return false;
-            }
-            return host.equals("*")
-                    || (InetAddresses.isInetAddress(url.host())
-                            ? InetAddresses.forString(host).equals(InetAddresses.forString(url.host()))
-                            : ("." + url.host()).endsWith("." + host));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    private static boolean inNetwork(String host, String cidr) {
-        int slash = cidr.indexOf('/');
-        byte[] network = InetAddresses.forString(cidr.substring(0, slash)).getAddress();
-        byte[] address = InetAddresses.forString(host).getAddress();
-        int free = network.length * Byte.SIZE - Integer.parseUnsignedInt(cidr.substring(slash + 1));
-        return network.length == address.length
-                && free >= 0
-                && new BigInteger(1, network).xor(new BigInteger(1, address)).bitLength() <= free;
+                .filter(proxy -> !NoProxy.matches(exceptions, url.host(), url.port()));
     }
 }

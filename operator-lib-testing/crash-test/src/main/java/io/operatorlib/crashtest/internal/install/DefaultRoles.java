@@ -7,10 +7,10 @@ import io.operatorlib.crashtest.internal.cluster.ClusterClient;
 import io.operatorlib.crashtest.internal.scenario.Installation;
 import io.operatorlib.crashtest.internal.scenario.Manifest;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
-import io.operatorlib.testing.apiserver.internal.store.LabelSelector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ record DefaultRoles(ClusterClient cluster) {
         var rules = new JsonArray();
         Json.objects(role, "aggregationRule", "clusterRoleSelectors").stream()
                 .map(LabelSelector::of)
-                .flatMap(selector -> stored.stream().filter(other -> selector.test(LabelSelector.labels(other))))
+                .flatMap(selector -> stored.stream().filter(other -> selector.matches(other)))
                 .flatMap(other -> Json.list(other, "rules").stream())
                 .distinct()
                 .forEach(rules::add);

@@ -4,6 +4,8 @@ import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodCondition;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.selector.LabelSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -77,24 +79,9 @@ final class Pods {
 
     /** Tells whether a selector of labels and expressions selects the pod. An empty one selects every pod. */
     static boolean selected(@Nullable V1LabelSelector selector, V1Pod pod) {
-        if (selector == null) {
-            return false;
-        }
-        Map<String, String> labels = Optional.ofNullable(meta(pod).getLabels()).orElse(Map.of());
-        Map<String, String> wanted =
-                Optional.ofNullable(selector.getMatchLabels()).orElse(Map.of());
-        var expressions = Optional.ofNullable(selector.getMatchExpressions()).orElse(List.of());
-        return wanted.entrySet().stream().allMatch(e -> e.getValue().equals(labels.get(e.getKey())))
-                && expressions.stream().allMatch(e -> {
-                    String value = labels.get(e.getKey());
-                    List<String> values = Optional.ofNullable(e.getValues()).orElse(List.of());
-                    return switch (e.getOperator()) {
-                        case "In" -> value != null && values.contains(value);
-                        case "NotIn" -> value == null || !values.contains(value);
-                        case "Exists" -> value != null;
-                        default -> value == null;
-                    };
-                });
+        return selector != null
+                && LabelSelector.of(Codec.SHARED.encodeObject(selector))
+                        .matches(Optional.ofNullable(meta(pod).getLabels()).orElse(Map.of())::get);
     }
 
     static String namespace(V1Pod pod) {

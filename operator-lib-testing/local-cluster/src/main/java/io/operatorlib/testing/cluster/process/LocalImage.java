@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
-import io.operatorlib.testing.internal.api.Wildcard;
+import io.operatorlib.testing.internal.state.Glob;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +108,6 @@ public record LocalImage(
     }
 
     boolean standsFor(String image) {
-        return image.matches(Wildcard.regex(pattern));
+        return Glob.matches(pattern, image);
     }
 }

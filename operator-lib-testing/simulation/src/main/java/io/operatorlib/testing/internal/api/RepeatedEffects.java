@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Kernel;
+import io.operatorlib.testing.internal.state.Glob;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ public final class RepeatedEffects {
     private final Map<String, Optional<Object>> answers = new HashMap<>();
     private final Map<String, Deque<Long>> times = new HashMap<>();
     private final Map<String, JsonObject> last = new HashMap<>();
-    private final List<Pattern> intended = new ArrayList<>();
+    private final List<String> intended = new ArrayList<>();
     private long disturbances;
     private boolean allowed;
     private Optional<String> violation = Optional.empty();
@@ -71,14 +71,14 @@ public final class RepeatedEffects {
         violation = Optional.empty();
     }
 
-    /** Accepts the repetition of the effects that match a {@link Wildcard} pattern. */
+    /** Accepts the repetition of the effects that match a {@link Glob} pattern. */
     public void allow(String pattern) {
-        intended.add(Pattern.compile(Wildcard.regex(pattern) + "(\\?.*)?"));
+        intended.addAll(List.of(pattern, pattern + "?*"));
     }
 
     /** Whether an effect is repeated on purpose. The query of a request is ignored. */
     boolean isIntended(String effect) {
-        return intended.stream().anyMatch(pattern -> pattern.matcher(effect).matches());
+        return intended.stream().anyMatch(pattern -> Glob.matches(pattern, effect));
     }
 
     /** Whether a write is repeated on purpose. A creation also matches with the object's name after its path. */

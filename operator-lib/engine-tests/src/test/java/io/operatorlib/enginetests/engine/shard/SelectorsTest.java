@@ -1,10 +1,12 @@
 package io.operatorlib.enginetests.engine.shard;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.operatorlib.Shard;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.apiserver.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,5 +50,15 @@ class SelectorsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Shard.named("a").withFields(text))
                 .withMessageContaining("is no field selector");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a=b c", "a in (b c)", "a=b)", "a>b"})
+    void theApiServerRefusesAMalformedSelector(String text) {
+        try (var world = new World()) {
+            var request =
+                    ApiRequest.of(ApiRequest.Method.GET, "/api/v1/configmaps").with("labelSelector", text);
+            assertThat(world.server.as(Caller.ADMIN).send(request).status()).isEqualTo(400);
+        }
     }
 }

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
@@ -79,7 +80,9 @@ final class WorkloadRules {
             return;
         }
         JsonElement labels = Json.object(spec, "template", "metadata").get("labels");
-        if ((!selector.isEmpty() || !spec.has("selector")) && !Selectors.matches(selector, labels)) {
+        var parsed = LabelSelector.of(selector);
+        boolean selects = !parsed.requirements().isEmpty() && parsed.matches(Json.object(spec, "template"));
+        if ((!selector.isEmpty() || !spec.has("selector")) && !selects) {
             checks.invalid(
                     TEMPLATE.child("metadata", "labels"),
                     labels == null ? JsonNull.INSTANCE : labels,

@@ -1,8 +1,12 @@
 package io.operatorlib.testing.apiserver.internal.store;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.schema.Names;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The label and field selectors of a request. */
@@ -17,9 +21,30 @@ public record Selector(Predicate<JsonObject> labels, Predicate<JsonObject> field
         String labels = call.query("labelSelector");
         String fields = call.query("fieldSelector");
         return new Selector(
-                labels.isEmpty() ? object -> true : LabelSelector.parse(labels),
+                labels.isEmpty() ? object -> true : parseLabels(labels)::matches,
                 fields.isEmpty() ? object -> true : FieldSelector.parse(fields, kind),
                 labels.isEmpty() && fields.isEmpty());
+    }
+
+    private static LabelSelector parseLabels(String text) {
+        try {
+            var selector = LabelSelector.parse(text);
+            for (var each : selector.requirements()) {
+                requireValid("<nil>", each.key(), Names.qualified(each.key()));
+                each.values()
+                        .forEach(value -> requireValid("values[0][" + value + "]", value, Names.labelValue(value)));
+            }
+            return selector;
+        } catch (IllegalArgumentException e) {
+            throw ApiError.badRequest("unable to parse requirement: " + e.getMessage());
+        }
+    }
+
+    private static void requireValid(String field, String value, List<String> errors) {
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    field + ": Invalid value: \"" + value + "\": " + String.join("; ", errors));
+        }
     }
 
     public boolean matches(JsonObject object) {

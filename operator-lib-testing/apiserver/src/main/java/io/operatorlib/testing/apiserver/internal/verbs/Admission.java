@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
@@ -12,7 +13,6 @@ import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.patch.JsonPatch;
-import io.operatorlib.testing.apiserver.internal.store.LabelSelector;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.schema.MatchConditions;
@@ -143,7 +143,7 @@ final class Admission {
     private boolean matches(JsonObject webhook, JsonObject object, JsonObject old) {
         var selected = LabelSelector.of(Json.object(webhook, "objectSelector"));
         return version(webhook, operation(object, old)).isPresent()
-                && (selected.test(LabelSelector.labels(object)) || selected.test(LabelSelector.labels(old)))
+                && (selected.matches(object) || selected.matches(old))
                 && inNamespace(Json.object(webhook, "namespaceSelector"), object);
     }
 
@@ -181,7 +181,7 @@ final class Admission {
         Stored namespace = its.store().get("namespaces", its.call().namespace());
         JsonObject labelled =
                 isNamespace && !object.isEmpty() ? object : namespace == null ? new JsonObject() : namespace.json();
-        return LabelSelector.of(selector).test(LabelSelector.labels(labelled));
+        return LabelSelector.of(selector).matches(labelled);
     }
 
     /** Asks a webhook, and returns its patch; JSON null if it has none. Throws if it refuses the request. */

@@ -5,12 +5,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
-import io.operatorlib.testing.apiserver.internal.store.LabelSelector;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.schema.Cause;
@@ -71,7 +71,7 @@ final class PodSubresources {
     private void spend(String namespace, JsonObject pod) {
         List<Stored> budgets = store.list(BUDGETS, namespace + "/").objects().values().stream()
                 .filter(budget -> LabelSelector.of(Json.object(Json.object(budget.json(), "spec"), "selector"))
-                        .test(LabelSelector.labels(pod)))
+                        .matches(pod))
                 .toList();
         if (budgets.size() > 1) {
             throw ApiError.internal(

@@ -2,12 +2,12 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
-import io.operatorlib.testing.apiserver.internal.store.LabelSelector;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ public final class Rbac {
         for (JsonElement selector : Json.array(Json.object(role, "aggregationRule"), "clusterRoleSelectors")) {
             var wanted = LabelSelector.of(selector.getAsJsonObject());
             store.list("clusterroles" + GROUP, "").objects().values().stream()
-                    .filter(other -> wanted.test(LabelSelector.labels(other.json())))
+                    .filter(other -> wanted.matches(other.json()))
                     .forEach(other ->
                             Json.array(other.json(), "rules").forEach(rule -> rules.add(rule.getAsJsonObject())));
         }

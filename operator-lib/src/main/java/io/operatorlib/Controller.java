@@ -312,7 +312,8 @@ public record Controller<S, T>(
     }
 
     /**
-     * Reads objects that a resource names, such as a Secret, with no other permission than {@code get}. The source is called every
+     * Reads objects that a resource names, such as a Secret, for an operator that may only {@code get} them. Other operators
+     * use {@link #referencesLocal(Class, Function)}. The source is called every
      * 15 seconds, and the reconciler gets its result from {@link Observed#externalState}. If the operator may also list and watch
      * the kind, it requests an object only when that has changed, and then calls the source at once.
      */

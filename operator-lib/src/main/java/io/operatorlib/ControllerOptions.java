@@ -203,11 +203,6 @@ public final class ControllerOptions {
         return loop;
     }
 
-    /** Tells whether these options cannot conflict with others, because they only add permissions and flags. */
-    boolean onlyAdds() {
-        return !(accesses.isEmpty() && flags.isEmpty()) && loop.equals(EngineSettings.Loop.DEFAULT);
-    }
-
     void addPermissions(RequiredPermissions permissions) {
         accesses.forEach(access -> permissions.declare(access.kind(), access.need(), access.verbs()));
     }

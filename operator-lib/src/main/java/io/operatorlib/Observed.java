@@ -244,8 +244,8 @@ public final class Observed<S, T> {
     }
 
     /**
-     * The objects of a type that this resource depends on without owning them, in the order of their namespaces and
-     * names.
+     * The objects of a type that the controller {@linkplain Controller#referencesLocal references} or watches for this resource,
+     * in the order of their namespaces and names.
      *
      * @param type their class, or the class that the controller transforms them to
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#watches watch} the type

@@ -6,6 +6,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
+import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.DryRun;
@@ -13,6 +14,7 @@ import io.operatorlib.internal.install.HelmChart;
 import io.operatorlib.internal.install.InstallManifest;
 import io.operatorlib.internal.install.InstallOptions;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Tracing;
 import java.io.UncheckedIOException;
@@ -22,8 +24,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
 /**
- * An operator: controllers and CRDs under one name. An immutable value: each method returns a new operator. The name is
- * the field manager of everything that the operator applies.
+ * An operator: controllers and CRDs under one name. An immutable value: each method returns a new operator.
  *
  * <pre>{@code
  * public static void main(String[] args) {
@@ -77,7 +78,7 @@ public final class Operator {
         return new Operator(parts.withControllers(plus(parts.controllers(), controller)));
     }
 
-    /** Adds the options of the controllers of one kind: retry delays, event sources, and permissions of actions. */
+    /** Adds options for the controllers of one kind. Those of several calls add up, but must not set different retry delays. */
     public Operator options(ControllerOptions options) {
         return new Operator(parts.withOptions(plus(parts.options(), options)));
     }
@@ -169,16 +170,19 @@ public final class Operator {
     }
 
     /**
-     * Serves a conversion webhook when the operator is {@link #run} or {@link #serve served}: its CRDs refer to this webhook, and the operator is
-     * ready only after the API server has had an object converted by it.
+     * Serves a conversion webhook.
+     *
+     * @deprecated use {@link #webhookServer}
      */
+    @Deprecated(since = "0.2.0")
     public Operator conversionWebhook(ConversionServer by) {
         return webhookServer(by);
     }
 
     /**
-     * Sets the address and the certificates of the one server that admission webhooks and conversions share. The same as
-     * {@link #conversionWebhook}; the server need not convert anything.
+     * Sets the address and the certificates of the one server that admission webhooks and conversions share. It runs when the
+     * operator is {@link #run} or {@link #serve served}. If it converts, the CRDs refer to it, and the operator is ready only after
+     * the API server has had an object converted.
      */
     public Operator webhookServer(ConversionServer server) {
         return new Operator(parts.withConversion(server));
@@ -225,14 +229,17 @@ public final class Operator {
     /**
      * Serves a conversion webhook.
      *
-     * @deprecated use {@link #conversionWebhook(ConversionServer)}
+     * @deprecated use {@link #webhookServer}
      */
     @Deprecated(since = "0.1.0")
     public Operator conversions(ConversionServer by) {
-        return conversionWebhook(by);
+        return webhookServer(by);
     }
 
-    /** The operator's name, which is also the field manager of all that it applies. */
+    /**
+     * The operator's name. It is the field manager of an only controller; each of several controllers applies under a name such as
+     * {@code site-operator/sites.example.com}.
+     */
     public String name() {
         return parts.name();
     }
@@ -325,10 +332,18 @@ public final class Operator {
     }
 
     /**
-     * Starts the operator's engine in threads of its own, and returns at once. {@link #serve} also starts what surrounds
-     * the engine. A leader election without a namespace has its Lease in {@code default}.
+     * Starts only the controllers, for a test, and returns at once. A program calls {@link #run} or {@link #serve}, which also
+     * start the probes, the webhooks and the event sources. A leader election without a namespace has its Lease in {@code default}.
      */
     public RunningOperator start(OperatorEnvironment environment) {
+        boolean omits = parts.conversion().isPresent()
+                || !parts.admission().isEmpty()
+                || parts.options().stream()
+                        .anyMatch(each -> !each.loop().sources().isEmpty());
+        if (omits && environment.scheduler() instanceof RealScheduler) {
+            Loggers.get(Operator.class)
+                    .warn("start() runs no webhooks and no event sources: call serve() operator={}", name());
+        }
         return parts.start(environment);
     }
 

@@ -279,10 +279,7 @@ abstract class OperatorParts {
             }
             FieldManagers.checkForeign(name(), each.loop().adoption());
             flags.computeIfAbsent(each.kind(), any -> new HashSet<>()).addAll(each.flags());
-            if (!each.onlyAdds() && loops.put(each.kind(), each.loop()) != null) {
-                throw new IllegalStateException(
-                        name() + " has two ControllerOptions for " + each.kind() + ": combine them");
-            }
+            loops.merge(each.kind(), each.loop(), EngineSettings.Loop::and);
         }
         return new EngineSettings(
                 namespaces(),

@@ -27,7 +27,7 @@ public final class PortalOperator {
         String url = System.getenv().getOrDefault("PORTAL_URL", "http://{portal}.{namespace}.svc:8080");
         return operator(new HttpTenants(HttpClient.newHttpClient(), url))
                 .leaderElection(LeaderElection.lease(NAME))
-                .conversionWebhook(ConversionServer.behindService(NAME).converting(PortalApi.CONVERSION));
+                .webhookServer(ConversionServer.behindService(NAME).converting(PortalApi.CONVERSION));
     }
 
     public static void main(String[] args) {

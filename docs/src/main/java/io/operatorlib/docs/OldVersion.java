@@ -38,7 +38,7 @@ final class OldVersion {
     static Operator converting() {
         return Operator.named("greeting-operator")
                 .crd(Crd.hub(GreetingOperator.GREETING).spoke(CrdVersion.of(OLD)))
-                .conversionWebhook(
+                .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(CONVERSION));
     }
     // endregion

@@ -28,7 +28,7 @@ public final class PortalForUpgrade {
             }
         };
         return PortalOperator.operator(tenants)
-                .conversionWebhook(ConversionServer.at(webhookUrl, "certificates")
+                .webhookServer(ConversionServer.at(webhookUrl, "certificates")
                         .namespace("default")
                         .converting(PortalApi.CONVERSION));
     }

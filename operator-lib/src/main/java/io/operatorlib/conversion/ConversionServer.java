@@ -11,7 +11,7 @@ import java.util.List;
  * {@link #at}. An immutable value: each method returns a new one.
  *
  * <pre>{@code
- * operator.conversionWebhook(ConversionServer.behindService("site-operator").converting(CONVERSION))
+ * operator.webhookServer(ConversionServer.behindService("site-operator").converting(CONVERSION))
  * }</pre>
  *
  * <p>The replicas share the certificates of their own certificate authority in a Secret. They write the authority into the

@@ -48,7 +48,7 @@ public final class PostgresOperator {
                 // the Lease of each cluster is created beforehand, so that it is deleted with its cluster
                 .options(ControllerOptions.of(PostgresCluster.WHOLE).plansMay(V1Lease.class, "get", "create", "patch"))
                 .leaderElection(LeaderElection.lease(NAME))
-                .conversionWebhook(ConversionServer.behindService(NAME).converting(PostgresCluster.WHOLE_CONVERSION));
+                .webhookServer(ConversionServer.behindService(NAME).converting(PostgresCluster.WHOLE_CONVERSION));
     }
 
     public static void main(String[] args) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,23 @@ public record EngineSettings(
     /** The settings of the controllers of one kind. */
     public record Loop(Backoff backoff, List<EventSource> sources, Adoption adoption) {
         public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE);
+
+        public Loop and(Loop other) {
+            var delays = Stream.of(backoff, other.backoff)
+                    .filter(each -> !each.equals(DEFAULT.backoff))
+                    .distinct()
+                    .toList();
+            if (delays.size() > 1) {
+                throw new IllegalStateException(
+                        "two ControllerOptions of one kind set different retryDelays: remove one of " + delays);
+            }
+            return new Loop(
+                    delays.isEmpty() ? backoff : delays.get(0),
+                    Stream.concat(sources.stream(), other.sources.stream())
+                            .distinct()
+                            .toList(),
+                    adoption.and(other.adoption));
+        }
     }
 
     /** The same without event sources, whose threads would block a simulation. */

@@ -53,7 +53,7 @@ record Retirement(KubeClient client, String webhookUrl) {
 
     private Operator converting(Crd crd) {
         return operator(Websites.V2, crd)
-                .conversionWebhook(ConversionServer.at(webhookUrl, "certificates")
+                .webhookServer(ConversionServer.at(webhookUrl, "certificates")
                         .namespace("default")
                         .converting(Websites.CONVERSION));
     }

@@ -45,7 +45,7 @@ record ManifestsOfTwoReleases(KubeApi api) {
                 .namespace("default")
                 .converting(Conversion.hub(APP).spoke(OLD, spec -> spec, spec -> spec));
         String manifest =
-                Operator.named("apps").crd(converted).conversionWebhook(webhook).crdManifests();
+                Operator.named("apps").crd(converted).webhookServer(webhook).crdManifests();
         apply(CRDS, manifest);
         // the API server's own writes to a new CRD are over when it is established
         new CrdRegistrar(api, scheduler, "apps", CrdPolicy.CHECK).register(converted);

@@ -46,13 +46,14 @@ class RetryTest {
     }
 
     @Test
-    void aControllerCanHaveItsOwnDelays() {
+    void aControllerKeepsItsOwnDelaysBesideOtherOptions() {
         try (var world = new World()) {
             var attempts = new ArrayList<Duration>();
             world.greet("hello", "a");
             world.start(Operator.named("greeter")
                     .options(ControllerOptions.of(World.GREETING)
                             .retryDelays(Duration.ofSeconds(30), Duration.ofMinutes(3)))
+                    .options(ControllerOptions.of(World.GREETING).adoptFieldsOf("former"))
                     .controller(Controller.of(World.GREETING).reconcile(seen -> {
                         attempts.add(world.sim.elapsed());
                         throw new IllegalStateException("not yet");
@@ -76,6 +77,12 @@ class RetryTest {
                             .options(options)
                             .start(world.sim.ports().environment()))
                     .hasMessageContaining("but no controller");
+            assertThatThrownBy(() -> Operator.named("greeter")
+                            .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()))
+                            .options(options.retryDelays(TEN_MINUTES, TEN_MINUTES))
+                            .options(options.retryDelays(Duration.ofSeconds(1), TEN_MINUTES))
+                            .start(world.sim.ports().environment()))
+                    .hasMessageContaining("different retryDelays");
         }
     }
 

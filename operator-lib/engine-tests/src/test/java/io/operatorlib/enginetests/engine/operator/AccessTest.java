@@ -163,7 +163,7 @@ class AccessTest {
     void theLeaseAndTheWebhookServerNeedPermissionsInTheirOwnNamespacesOnly() {
         var operator = Operator.named("websites")
                 .leaderElection(LeaderElection.lease("websites").namespace("locks"))
-                .conversionWebhook(ConversionServer.behindService("websites")
+                .webhookServer(ConversionServer.behindService("websites")
                         .namespace("own")
                         .converting(Websites.CONVERSION));
 

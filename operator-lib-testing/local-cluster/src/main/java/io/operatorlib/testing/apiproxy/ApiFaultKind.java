@@ -10,16 +10,16 @@ import java.util.function.Predicate;
  * from. For other settings use {@link Requests#inject} with an {@link ApiFault}.
  */
 public enum ApiFaultKind {
-    CONFLICTS("writes are answered 409"),
-    TOO_MANY_REQUESTS("requests are answered 429"),
-    INTERNAL_ERRORS("requests are answered 500"),
-    UNAVAILABLE("writes are answered 503"),
-    LOST_REPLIES("replies to writes are lost"),
-    LATE_REPLIES("replies come late"),
-    CUT_WATCHES("watches are cut"),
-    SILENT_WATCHES("watches are silent"),
-    LATE_WATCHES("watches are late"),
-    SKIPPED_EVENTS("events never come, and then 410");
+    CONFLICTS("writes are answered 409 (conflict)"),
+    TOO_MANY_REQUESTS("requests are answered 429 (too many requests)"),
+    INTERNAL_ERRORS("requests are answered 500 (server-error)"),
+    UNAVAILABLE("writes are answered 503 (no writes)"),
+    LOST_REPLIES("replies to writes are lost (reply-lost)"),
+    LATE_REPLIES("replies come late (slow replies)"),
+    CUT_WATCHES("watches are cut (watches cut)"),
+    SILENT_WATCHES("watches are silent (stale-watch)"),
+    LATE_WATCHES("watches are late (watches late)"),
+    SKIPPED_EVENTS("events never come, and then 410 (events skipped)");
 
     /** Long enough for others to be faster, short enough to be waited for. */
     private static final Duration LATE = Duration.ofMillis(500);
@@ -32,7 +32,7 @@ public enum ApiFaultKind {
         this.description = description;
     }
 
-    /** The fault in a few words, for logs and reports. */
+    /** The fault in a few words and with the name that it has in all test tools, for logs and reports. */
     public String description() {
         return description;
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.collect.ImmutableBiMap;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Sim;
@@ -20,6 +21,15 @@ import java.util.random.RandomGenerator;
 final class BuiltInFaults {
     static final String WATCHES_LATE = "watches late";
     static final String EVENTS_SKIPPED = "events skipped";
+
+    /** What stored schedules and {@link ChaosReport#times} call the faults that were renamed, most of them after crash-test's. */
+    static final ImmutableBiMap<String, String> FORMER_NAMES = ImmutableBiMap.of(
+            "reply-lost", "replies lost",
+            "conflict", "conflicts",
+            "server-error", "internal errors",
+            "stale-watch", "watches silent",
+            "stale-restart", "back in time",
+            "crashes at writes", "harmed at some of its effects");
 
     /** How many revisions a stale API server is behind at most: as many as an edit and all its consequences make. */
     private static final int STALE_REVISIONS = 60;
@@ -43,14 +53,13 @@ final class BuiltInFaults {
                 BuiltInFaults.<W>between(
                         "slow replies", Kind.NETWORK, choice -> new ApiFault.SlowReplies(millis(choice, 2_000))),
                 BuiltInFaults.<W>between("watches cut", Kind.NETWORK, choice -> new ApiFault.CutWatches()),
-                BuiltInFaults.<W>between("watches silent", Kind.NETWORK, choice -> new ApiFault.FreezeWatches()),
+                BuiltInFaults.<W>between("stale-watch", Kind.NETWORK, choice -> new ApiFault.FreezeWatches()),
                 BuiltInFaults.<W>between(EVENTS_SKIPPED, Kind.NETWORK, choice -> new ApiFault.SkipEvents()),
                 BuiltInFaults.<W>between(
                         WATCHES_LATE, Kind.NETWORK, choice -> new ApiFault.LagWatches(millis(choice, 500))),
-                BuiltInFaults.<W>between("replies lost", Kind.NETWORK, choice -> ApiFault.LoseReplies.ofWrites()),
-                BuiltInFaults.<W>between("conflicts", Kind.API_SERVER, choice -> ApiFault.Refuse.conflicts()),
-                BuiltInFaults.<W>between(
-                        "internal errors", Kind.API_SERVER, choice -> ApiFault.Refuse.internalErrors()),
+                BuiltInFaults.<W>between("reply-lost", Kind.NETWORK, choice -> ApiFault.LoseReplies.ofWrites()),
+                BuiltInFaults.<W>between("conflict", Kind.API_SERVER, choice -> ApiFault.Refuse.conflicts()),
+                BuiltInFaults.<W>between("server-error", Kind.API_SERVER, choice -> ApiFault.Refuse.internalErrors()),
                 BuiltInFaults.<W>between("no writes", Kind.API_SERVER, choice -> ApiFault.Refuse.writes()),
                 BuiltInFaults.<W>between("versions forgotten", Kind.API_SERVER, choice -> ApiFault.Refuse.expired()),
                 BuiltInFaults.<W>between(
@@ -72,7 +81,7 @@ final class BuiltInFaults {
                         sim.end(down);
                     };
                 }),
-                Fault.<W>lasting("back in time", Kind.API_SERVER, (sim, world, choice) -> {
+                Fault.<W>lasting("stale-restart", Kind.API_SERVER, (sim, world, choice) -> {
                     long now = cluster.apply(world).server().revision();
                     var old = new ApiFault.OldView(Math.max(1, now - choice.nextInt(STALE_REVISIONS)));
                     sim.begin(old);
@@ -87,10 +96,7 @@ final class BuiltInFaults {
                             replica.crash();
                             return true;
                         }),
-                Fault.<W>lasting(
-                        "harmed at some of its effects",
-                        Kind.OPERATOR,
-                        (sim, world, choice) -> atSomeWrites(sim, choice)),
+                Fault.<W>lasting("crashes at writes", Kind.OPERATOR, (sim, world, choice) -> atSomeWrites(sim, choice)),
                 BuiltInFaults.<W>onOne("the operator stands still", (replica, choice) -> {
                     replica.freeze();
                     return replica::thaw;

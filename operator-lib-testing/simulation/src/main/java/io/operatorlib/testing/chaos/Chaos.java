@@ -248,7 +248,7 @@ public final class Chaos {
 
     private ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
         var all = replayedSeed(check.name())
-                .flatMap(seed -> storedSchedule())
+                .flatMap(seed -> storedSchedule(check.scenario()))
                 .map(List::of)
                 .orElseGet(schedules);
         var runs = IntStream.range(0, all.size())
@@ -272,7 +272,7 @@ public final class Chaos {
         var replayed = replayedSeed(scenario.name());
         boolean otherIsReplayed =
                 replayed.isEmpty() && !System.getProperty(REPLAY, "").isEmpty();
-        Optional<Schedule> stored = otherIsReplayed ? Optional.empty() : storedSchedule();
+        Optional<Schedule> stored = otherIsReplayed ? Optional.empty() : storedSchedule(scenario);
         var runs = replayed.map(List::of).orElseGet(() -> seedsOf(scenario.name())).stream()
                 .map(seed -> new Run(seed, stored.orElseGet(() -> draw(scenario, seed))));
         return playAll(new Check<>(scenario.name(), scenario, timings), runs.toList());
@@ -366,10 +366,13 @@ public final class Chaos {
                 : Optional.empty();
     }
 
-    private static Optional<Schedule> storedSchedule() {
+    private static Optional<Schedule> storedSchedule(ChaosScenario<?> scenario) {
         var file = System.getProperty(SCHEDULE, "");
         try {
-            return file.isEmpty() ? Optional.empty() : Optional.of(Schedule.parse(Files.readString(Path.of(file))));
+            return file.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Schedule.parse(Files.readString(Path.of(file)))
+                            .rename(scenario.formerNames().inverse()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the schedule of -D" + SCHEDULE + "=" + file, e);
         }
@@ -401,7 +404,10 @@ public final class Chaos {
         for (var one : all) {
             coverage.add(one.result().coverage());
             simulated.add(one.result().simulated());
-            one.schedule().steps().forEach(step -> times.merge(step.name(), 1, Integer::sum));
+            one.schedule()
+                    .rename(scenario.formerNames())
+                    .steps()
+                    .forEach(step -> times.merge(step.name(), 1, Integer::sum));
         }
         return new ChaosReport(
                 scenario.name(),

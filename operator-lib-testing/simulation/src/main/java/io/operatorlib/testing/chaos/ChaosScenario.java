@@ -1,5 +1,8 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.collect.BiMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -15,6 +18,7 @@ import io.operatorlib.testing.internal.upgrade.UpgradeRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -438,8 +442,24 @@ public final class ChaosScenario<W> {
         return parts.setup();
     }
 
+    /** A built-in fault keeps its former name if a fault or an edit of the user has the current one. */
     List<Fault<W>> faults() {
-        return parts.faults();
+        var later = new HashSet<>(editNames());
+        var faults = new ArrayList<Fault<W>>();
+        for (var fault : Lists.reverse(parts.faults())) {
+            String name = later.add(fault.name())
+                    ? fault.name()
+                    : BuiltInFaults.FORMER_NAMES.getOrDefault(fault.name(), fault.name());
+            faults.add(
+                    0, new Fault<>(name, fault.kind(), fault.lasting(), fault.destroys(), fault.never(), fault.harm()));
+        }
+        return faults;
+    }
+
+    /** The former names of its faults by the current ones, apart from those that are still in use. */
+    BiMap<String, String> formerNames() {
+        var used = faultsAndEdits().keySet();
+        return Maps.filterValues(BuiltInFaults.FORMER_NAMES, former -> !used.contains(former));
     }
 
     List<String> editNames() {
@@ -471,7 +491,7 @@ public final class ChaosScenario<W> {
     /** Everything that a schedule can name: the faults, and the edits in the form of faults. */
     Map<String, Fault<W>> faultsAndEdits() {
         var all = new LinkedHashMap<String, Fault<W>>();
-        Stream.concat(parts.faults().stream(), parts.edits().stream()).forEach(fault -> {
+        Stream.concat(faults().stream(), parts.edits().stream()).forEach(fault -> {
             if (all.put(fault.name(), fault) != null) {
                 throw new IllegalArgumentException("scenario " + parts.name() + " has two faults or edits named \""
                         + fault.name() + "\"; give each a name of its own");

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -156,6 +157,13 @@ record Schedule(List<Step> steps) {
             moved = moved.without(List.of(edit)).with(before);
         }
         return moved;
+    }
+
+    /** This schedule with some names replaced. */
+    Schedule rename(Map<String, String> names) {
+        return new Schedule(steps.stream()
+                .map(step -> new Step(step.at, step.lasts, step.choice, names.getOrDefault(step.name, step.name)))
+                .toList());
     }
 
     /** This schedule without these steps. */

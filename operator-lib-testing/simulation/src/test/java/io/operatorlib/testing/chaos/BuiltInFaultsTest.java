@@ -123,7 +123,7 @@ class BuiltInFaultsTest {
 
     @Test
     void faultsAreInjectedAtWritesInEachOfThreeWays() {
-        under("harmed at some of its effects", 1, () -> {
+        under("crashes at writes", 1, () -> {
             assertThat(sim.incarnations()).isGreaterThan(2);
             assertThat(replies).contains("201", "no reply");
             assertThat(carriedOut).isGreaterThan(replies.size() - Collections.frequency(replies, "no reply"));

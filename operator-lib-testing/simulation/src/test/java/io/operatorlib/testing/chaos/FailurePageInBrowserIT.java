@@ -75,13 +75,13 @@ class FailurePageInBrowserIT {
     /** The timeline of a run with edits while watches deliver nothing, and while they drop events. */
     static String runWithMissedEvents() {
         var schedule = Schedule.parse("""
-                10 40 1 watches silent
+                10 40 1 stale-watch
                 12 1 1 paint it blue
                 80 30 1 events skipped
                 82 1 1 paint it white
                 85 1 1 paint it blue
                 90 1 1 a part is taken away
-                140 20 3 harmed at some of its effects
+                140 20 3 crashes at writes
                 141 1 1 paint it white""");
         var lines = new ArrayList<String>();
         var scenario = BuggyOperator.SOUND.scenario();

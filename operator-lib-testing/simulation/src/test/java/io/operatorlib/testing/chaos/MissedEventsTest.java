@@ -171,15 +171,15 @@ class MissedEventsTest {
         var scenario = BuggyOperator.SOUND.scenario().fault(Fault.deletion(cluster -> cluster, MAPS + "-none"));
         var schedule = Schedule.parse("""
                 10 5 1 one of the configmaps-none is deleted
-                20 5 1 conflicts
-                30 5 1 conflicts
+                20 5 1 conflict
+                30 5 1 conflict
                 31 1 1 paint it blue
-                60 5 1 harmed at some of its effects""");
+                60 5 1 crashes at writes""");
         var result = RunResult.of(new Check<>("idle", scenario, List.of()), 1, schedule, null);
         assertThat(result.failure()).isEmpty();
         assertThat(result.coverage().table(scenario.faults()))
                 .startsWith("4 faults planned, 1 injected\n")
-                .containsPattern("(?m)^conflicts .* 1 of 2$");
+                .containsPattern("(?m)^conflict .* 1 of 2$");
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -56,6 +57,19 @@ class ReportsTest {
         assertThat(chaos.freshStarts(bug.scenario(true)).seeds()).isEqualTo(1);
         assertThat(chaos.play(bug.scenario(true)).times()).containsKey("light");
         assertThat(chaos.play(BuggyOperator.SOUND.scenario()).seeds()).isEqualTo(2);
+    }
+
+    @Test
+    void aScheduleMayNameAFaultByItsFormerName(@TempDir Path folder) throws IOException {
+        useSchedule(folder, "10 5 1 conflicts\n20 5 1 conflict");
+        var scenario = BuggyOperator.SOUND.scenario();
+        var report = Chaos.of(1).play(scenario);
+        assertThat(report.times()).isEqualTo(Map.of("conflicts", 2));
+        assertThat(report.line() + report.table()).contains("{conflict=2}").doesNotContain("conflicts");
+
+        assertThat(Chaos.of(1).play(scenario.edit("conflict", cluster -> {})).times())
+                .as("the user's edit keeps its name")
+                .isEqualTo(Map.of("conflicts", 1, "conflict", 1));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.install.HelmChart;
 import io.operatorlib.internal.install.InstallManifest;
 import io.operatorlib.internal.install.InstallOptions;
+import io.operatorlib.internal.install.InstallSettings;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
@@ -324,7 +325,7 @@ public final class Operator {
     }
 
     private OperatorParts asInstalled() {
-        var watched = InstallOptions.namespaces(System.getenv().getOrDefault(InstallOptions.NAMESPACES, ""));
+        var watched = InstallOptions.namespaces(System.getenv().getOrDefault(InstallSettings.NAMESPACES, ""));
         return (watched.isEmpty() ? parts : parts.withNamespaces(watched))
                 .withPort(InstallOptions.probePort(System.getenv(), parts.port()))
                 .withConversion(parts.conversion()

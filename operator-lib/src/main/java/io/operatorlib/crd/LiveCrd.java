@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.DefinitionDiff;
+import io.operatorlib.internal.schema.SchemaDiff;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ record LiveCrd(JsonObject json) {
         }
         return new DefinitionDiff(crd.tree(), json)
                 .changes().stream()
-                        .filter(change -> change.what().equals(DefinitionDiff.FIELD_REMOVED))
+                        .filter(change -> change.what().equals(SchemaDiff.FIELD_REMOVED))
                         .map(CrdChange::where)
                         .filter(where -> where.startsWith(crd.kind().version() + " .spec."))
                         .toList();

@@ -49,8 +49,6 @@ final class InstancePod {
               - {name: tmp, emptyDir: {}}
             """;
 
-    static final String CONTAINER = "postgres";
-
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
@@ -81,7 +79,7 @@ final class InstancePod {
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */
     static V1Container container(V1Pod pod) {
-        return Pods.container(pod, CONTAINER).orElseThrow();
+        return Pods.container(pod, PodState.CONTAINER).orElseThrow();
     }
 
     /** A patch that restarts a pod's container with the image of another template. */
@@ -96,7 +94,7 @@ final class InstancePod {
                 "metadata",
                 metadata,
                 "spec",
-                Map.of("containers", List.of(Map.of("name", CONTAINER, "image", template.imageName()))));
+                Map.of("containers", List.of(Map.of("name", PodState.CONTAINER, "image", template.imageName()))));
     }
 
     private static V1ObjectMeta meta(Observed<?, ?> seen, String name) {

@@ -20,6 +20,8 @@ import java.util.Optional;
  */
 record PodState(
         PodTemplate template, Change change, boolean deleting, boolean restarting, boolean ready, String trouble) {
+    static final String CONTAINER = "postgres";
+
     /** The annotation with the ID of the container that ran the former image. */
     static final String REPLACED = PostgresCluster.GROUP + "/replaced-container";
 
@@ -63,6 +65,6 @@ record PodState(
 
     /** The ID of the container that the pod runs, or ran last. */
     static Optional<String> container(V1Pod pod) {
-        return Pods.containerStatus(pod, InstancePod.CONTAINER).map(V1ContainerStatus::getContainerID);
+        return Pods.containerStatus(pod, CONTAINER).map(V1ContainerStatus::getContainerID);
     }
 }

@@ -27,8 +27,6 @@ public record InstallOptions(
         boolean skipCrds,
         String version,
         String output) {
-    /** Tells the operator which namespaces to watch. Spring Boot reads it as the starter's property of that name. */
-    public static final String NAMESPACES = "OPERATORLIB_NAMESPACES";
 
     /** Replaces the port of the webhook server. */
     public static final String WEBHOOK_PORT = "OPERATORLIB_WEBHOOK_PORT";
@@ -40,7 +38,8 @@ public record InstallOptions(
             List.of("--image", "--namespace", "--watch", "--replicas", "--env", "--skip-crds");
     static final List<String> OF_CHART = List.of("--image", "--watch", "--replicas", "--env", "--version");
 
-    private static final List<String> RESERVED = List.of("POD_IP", "POD_NAME", "POD_NAMESPACE", NAMESPACES);
+    private static final List<String> RESERVED =
+            List.of("POD_IP", "POD_NAME", "POD_NAMESPACE", InstallSettings.NAMESPACES);
     private static final Pattern IMAGE = Pattern.compile("[\\w\\[][-\\w./:@\\]]{0,511}");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][-\\w.]*");
     private static final String NUMBER = "(0|[1-9][0-9]{0,8})";

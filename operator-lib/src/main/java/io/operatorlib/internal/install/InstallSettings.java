@@ -8,6 +8,9 @@ import org.immutables.value.Value;
 /** The content of an {@link io.operatorlib.Installation}. Nothing changes its JSON trees. */
 @Value.Immutable(builder = false)
 public abstract class InstallSettings {
+    /** Tells the operator which namespaces to watch. Spring Boot reads it as the starter's property of that name. */
+    public static final String NAMESPACES = "OPERATORLIB_NAMESPACES";
+
     /** Empty if the command has to name it. */
     @Value.Parameter
     public abstract String image();
@@ -50,6 +53,6 @@ public abstract class InstallSettings {
 
     @Value.Default
     public String namespacesVariable() {
-        return InstallOptions.NAMESPACES;
+        return NAMESPACES;
     }
 }

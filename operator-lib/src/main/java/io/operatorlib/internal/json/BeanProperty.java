@@ -51,7 +51,7 @@ public final class BeanProperty implements AnnotatedElement {
                 && !Modifier.isAbstract(type.getModifiers())
                 && hierarchy(type).stream().noneMatch(BeanProperty::hasOwnForm)
                 && Arrays.stream(type.getDeclaredConstructors()).anyMatch(made -> made.getParameterCount() == 0)
-                && (fields(type).findAny().isPresent() || Fabric8Models.includes(type));
+                && (fields(type).findAny().isPresent() || isFabric8Model(type));
     }
 
     private static boolean hasOwnForm(Class<?> type) {
@@ -100,7 +100,7 @@ public final class BeanProperty implements AnnotatedElement {
 
     /** The classes of fabric8 are wrong without their annotations. */
     private boolean hasJavaName() {
-        return JavaNames.DEFAULT.include(field) && !Fabric8Models.includes(field.getDeclaringClass());
+        return JavaNames.DEFAULT.include(field) && !isFabric8Model(field.getDeclaringClass());
     }
 
     String annotatedName() {
@@ -139,5 +139,9 @@ public final class BeanProperty implements AnnotatedElement {
     @Override
     public Annotation[] getDeclaredAnnotations() {
         return getAnnotations();
+    }
+
+    public static boolean isFabric8Model(Class<?> type) {
+        return type.getName().startsWith("io.fabric8.");
     }
 }

@@ -28,10 +28,6 @@ public final class Fabric8Models implements TypeAdapterFactory {
 
     Fabric8Models() {}
 
-    public static boolean includes(Class<?> type) {
-        return type.getName().startsWith("io.fabric8.");
-    }
-
     /** Tells whether a class is fabric8's {@code Quantity} or {@code IntOrString}. */
     public static boolean isScalar(Class<?> type) {
         return type.getName().equals(QUANTITY) || type.getName().equals(INT_OR_STRING);
@@ -44,7 +40,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
 
     /** Tells whether a class holds any JSON value, as {@code RawExtension} does. */
     public static boolean isAny(Class<?> type) {
-        return includes(type)
+        return BeanProperty.isFabric8Model(type)
                 && BeanProperty.hierarchy(type).stream()
                         .anyMatch(each -> each.getName().equals(ANY_TYPE));
     }
@@ -54,7 +50,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
         return isScalar(type)
                 || isText(type)
                 || isAny(type)
-                || (includes(type) && type.getSimpleName().startsWith("JSONSchemaPropsOr"));
+                || (BeanProperty.isFabric8Model(type) && type.getSimpleName().startsWith("JSONSchemaPropsOr"));
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class JacksonCheck {
         for (BeanProperty property : properties) {
             // fabric8's deserializer of an untyped field only chooses a Java class for the same JSON
             if (property.ignored()
-                    || (Fabric8Models.includes(bean) && property.field().getType() == Object.class)) {
+                    || (BeanProperty.isFabric8Model(bean) && property.field().getType() == Object.class)) {
                 continue;
             }
             allow(
@@ -124,9 +124,9 @@ public final class JacksonCheck {
             }
         }
         // each of fabric8's models collects unknown members, which the API server prunes
-        if (!Fabric8Models.includes(bean)) {
+        if (!BeanProperty.isFabric8Model(bean)) {
             Arrays.stream(bean.getMethods())
-                    .filter(method -> !Fabric8Models.includes(method.getDeclaringClass()))
+                    .filter(method -> !BeanProperty.isFabric8Model(method.getDeclaringClass()))
                     .forEach(method -> method(method, properties));
         }
     }

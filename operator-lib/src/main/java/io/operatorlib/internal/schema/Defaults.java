@@ -36,7 +36,7 @@ final class Defaults {
     }
 
     private static JsonElement parse(String text, JsonObject schema, String path) {
-        boolean intOrString = Json.flag(schema, SchemaDiff.INT_OR_STRING);
+        boolean intOrString = Json.flag(schema, QuantitySchemas.INT_OR_STRING);
         boolean plain = Json.text(schema, "type").equals("string") || (intOrString && !text.matches("-?[0-9]+"));
         if (plain && !text.startsWith("\"")) {
             return new JsonPrimitive(text);

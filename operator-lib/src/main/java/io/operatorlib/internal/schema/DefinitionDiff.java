@@ -1,6 +1,5 @@
 package io.operatorlib.internal.schema;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
@@ -10,12 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** The changes from one CRD to another. {@link SchemaDiff} compares their schemas. */
 public final class DefinitionDiff {
-    /** The change of a field that the API server no longer stores. */
-    public static final String FIELD_REMOVED = "field removed";
 
     private final JsonObject before;
     private final JsonObject after;
@@ -24,7 +20,7 @@ public final class DefinitionDiff {
     public DefinitionDiff(JsonObject before, JsonObject after) {
         this.before = Json.object(before, "spec");
         this.after = Json.object(after, "spec");
-        stored = texts(Json.list(before, "status", "storedVersions"));
+        stored = ValueDiff.texts(Json.list(before, "status", "storedVersions"));
         names();
         conversion();
         if (Json.flag(this.before, "preserveUnknownFields") && !Json.flag(this.after, "preserveUnknownFields")) {
@@ -66,14 +62,14 @@ public final class DefinitionDiff {
         for (String name : List.of("singular", "listKind")) {
             String next = Json.text(now, name);
             if (!next.isEmpty() && !next.equals(Json.text(old, name))) {
-                add(Impact.RISKY, "names." + name, changed(Json.at(old, name), Json.at(now, name)));
+                add(Impact.RISKY, "names." + name, ValueDiff.changed(Json.at(old, name), Json.at(now, name)));
             }
         }
         for (String name : List.of("shortNames", "categories")) {
-            Set<String> had = texts(Json.list(old, name));
-            Set<String> has = texts(Json.list(now, name));
-            minus(had, has).forEach(gone -> add(Impact.RISKY, "names." + name, gone + " removed"));
-            minus(has, had).forEach(more -> add(Impact.SAFE, "names." + name, more + " added"));
+            Set<String> had = ValueDiff.texts(Json.list(old, name));
+            Set<String> has = ValueDiff.texts(Json.list(now, name));
+            ValueDiff.minus(had, has).forEach(gone -> add(Impact.RISKY, "names." + name, gone + " removed"));
+            ValueDiff.minus(has, had).forEach(more -> add(Impact.SAFE, "names." + name, more + " added"));
         }
     }
 
@@ -208,7 +204,7 @@ public final class DefinitionDiff {
         } else if (!old.has("scale") && now.has("scale")) {
             add(Impact.SAFE, name, "can be scaled");
         } else if (!Json.equal(old.get("scale"), now.get("scale"))) {
-            add(Impact.RISKY, name, "scaled by other fields: " + changed(old.get("scale"), now.get("scale")));
+            add(Impact.RISKY, name, "scaled by other fields: " + ValueDiff.changed(old.get("scale"), now.get("scale")));
         }
     }
 
@@ -217,29 +213,13 @@ public final class DefinitionDiff {
         Json.objects(old, "selectableFields").forEach(field -> had.add(Json.text(field, "jsonPath")));
         Set<String> has = new TreeSet<>();
         Json.objects(now, "selectableFields").forEach(field -> has.add(Json.text(field, "jsonPath")));
-        minus(had, has).forEach(gone -> add(Impact.BREAKING, name, "no longer selectable by " + gone));
-        minus(has, had).forEach(more -> add(Impact.SAFE, name, "selectable by " + more));
+        ValueDiff.minus(had, has).forEach(gone -> add(Impact.BREAKING, name, "no longer selectable by " + gone));
+        ValueDiff.minus(has, had).forEach(more -> add(Impact.SAFE, name, "selectable by " + more));
     }
 
     private static Optional<JsonObject> named(List<JsonObject> versions, String name) {
         return versions.stream()
                 .filter(version -> Json.text(version, "name").equals(name))
                 .findFirst();
-    }
-
-    static String changed(@Nullable JsonElement old, @Nullable JsonElement now) {
-        return old == null ? "added as " + now : now == null ? old + " removed" : "changed from " + old + " to " + now;
-    }
-
-    static Set<String> texts(List<JsonElement> elements) {
-        var texts = new TreeSet<String>();
-        elements.forEach(element -> texts.add(element.isJsonPrimitive() ? element.getAsString() : element.toString()));
-        return texts;
-    }
-
-    static Set<String> minus(Set<String> all, Set<String> without) {
-        var rest = new TreeSet<>(all);
-        rest.removeAll(without);
-        return rest;
     }
 }

@@ -56,7 +56,7 @@ final class Fabric8Annotations {
             case "Size" -> size(schema, annotation);
             case "Pattern" -> schema.addProperty("pattern", text(annotation, "value"));
             case "Nullable" -> schema.addProperty("nullable", true);
-            case "PreserveUnknownFields" -> schema.addProperty(SchemaDiff.PRESERVING, true);
+            case "PreserveUnknownFields" -> schema.addProperty(TypeLimits.PRESERVING, true);
             case "ValidationRule" -> SchemaRule.add(schema, List.of(rule(annotation)));
             case "ValidationRules" ->
                 JacksonAnnotations.value(annotation, "value").stream()

@@ -15,7 +15,7 @@ public final class ForeignSchemas {
     /** The lower bounds of a byte and a short, and their upper ones. */
     private static final Set<String> BOUNDS = Set.of("minimum -128", "minimum -32768", "maximum 127", "maximum 32767");
 
-    private static final List<String> STRUCTURE = List.of("type", "properties", "items", SchemaDiff.PRESERVING);
+    private static final List<String> STRUCTURE = List.of("type", "properties", "items", TypeLimits.PRESERVING);
 
     private ForeignSchemas() {}
 

@@ -92,7 +92,7 @@ public final class InstalledSchema {
 
     private boolean prunes(String path) {
         JsonObject schema = byPath.get(path);
-        return schema != null && !Json.flag(schema, SchemaDiff.PRESERVING) && !schema.has("additionalProperties");
+        return schema != null && !Json.flag(schema, TypeLimits.PRESERVING) && !schema.has("additionalProperties");
     }
 
     private static TypeSchemas inspect(Kind<?, ?> kind, JavaNames names) {

@@ -36,7 +36,7 @@ final class ListTypes {
     // The API server accepts a CRD with a set of objects or lists, but then fails each server-side apply of one.
     private static void set(JsonObject list, JsonObject items) {
         String type = Json.text(items, "type");
-        if (type.equals("object") || type.equals("array") || Json.flag(items, SchemaDiff.PRESERVING)) {
+        if (type.equals("object") || type.equals("array") || Json.flag(items, TypeLimits.PRESERVING)) {
             list.addProperty(LIST, "atomic");
         }
         // as in the CRDs of earlier releases, in which the list was a set

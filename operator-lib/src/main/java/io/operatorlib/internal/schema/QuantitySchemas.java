@@ -13,6 +13,8 @@ import java.util.List;
  * an item of a list.
  */
 public final class QuantitySchemas {
+    static final String INT_OR_STRING = "x-kubernetes-int-or-string";
+
     // k8s.io/apimachinery, api/resource: a number with a decimal or binary suffix, or an exponent
     private static final String NUMBER = "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|";
 
@@ -40,7 +42,7 @@ public final class QuantitySchemas {
     private static void allowDecimals(JsonObject schema, String outerRules, boolean typed) {
         boolean read = typed || schema.has(RuleDiff.KEYWORD);
         if (isQuantity(schema) && !read) {
-            List.of("anyOf", SchemaDiff.INT_OR_STRING).forEach(schema::remove);
+            List.of("anyOf", INT_OR_STRING).forEach(schema::remove);
             Json.parse(SCALAR).asMap().forEach(schema::add);
             return;
         }

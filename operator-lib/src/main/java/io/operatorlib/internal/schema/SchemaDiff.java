@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The changes from one structural schema to another. A change that allows more is safe. One that allows less is
  * breaking. One that changes the meaning is risky, and so is any change of a keyword that this class does not know.
  */
-final class SchemaDiff {
-    static final String PRESERVING = "x-kubernetes-preserve-unknown-fields";
-    static final String INT_OR_STRING = "x-kubernetes-int-or-string";
+public final class SchemaDiff {
+    /** The change of a field that the API server no longer stores. */
+    public static final String FIELD_REMOVED = "field removed";
 
     private static final List<String> DOCUMENTING = List.of("description", "title", "example", "externalDocs");
     private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf", "not");
@@ -39,7 +39,11 @@ final class SchemaDiff {
         known.addAll(JUNCTORS);
         known.addAll(List.of("properties", "required", "items", "additionalProperties", "default", "type"));
         known.addAll(List.of("x-kubernetes-list-type", "x-kubernetes-list-map-keys", "x-kubernetes-map-type"));
-        known.addAll(List.of(PRESERVING, INT_OR_STRING, "x-kubernetes-embedded-resource", RuleDiff.KEYWORD));
+        known.addAll(List.of(
+                TypeLimits.PRESERVING,
+                QuantitySchemas.INT_OR_STRING,
+                "x-kubernetes-embedded-resource",
+                RuleDiff.KEYWORD));
         return known;
     }
 
@@ -91,7 +95,7 @@ final class SchemaDiff {
         others.removeAll(KNOWN);
         for (String keyword : others) {
             if (!Json.equal(old.get(keyword), now.get(keyword))) {
-                add(Impact.RISKY, path, keyword + " " + DefinitionDiff.changed(old.get(keyword), now.get(keyword)));
+                add(Impact.RISKY, path, keyword + " " + ValueDiff.changed(old.get(keyword), now.get(keyword)));
             }
         }
         properties(old, now, path);
@@ -103,11 +107,11 @@ final class SchemaDiff {
         return schema.has("properties")
                 && Json.object(schema, "properties").isEmpty()
                 && !schema.has("additionalProperties")
-                && !Json.flag(schema, PRESERVING);
+                && !Json.flag(schema, TypeLimits.PRESERVING);
     }
 
     private static String type(JsonObject schema) {
-        if (Json.flag(schema, INT_OR_STRING)) {
+        if (Json.flag(schema, QuantitySchemas.INT_OR_STRING)) {
             return "integer or string";
         }
         String type = Json.text(schema, "type");
@@ -124,7 +128,7 @@ final class SchemaDiff {
         JsonElement before = old.get("default");
         JsonElement after = now.get("default");
         if (!Json.equal(before, after)) {
-            add(Impact.RISKY, path, "default " + DefinitionDiff.changed(before, after));
+            add(Impact.RISKY, path, "default " + ValueDiff.changed(before, after));
         }
     }
 
@@ -143,12 +147,12 @@ final class SchemaDiff {
 
     // ignores the anyOf that only repeats x-kubernetes-int-or-string
     private static @Nullable JsonElement junctor(JsonObject schema, String keyword) {
-        return keyword.equals("anyOf") && Json.flag(schema, INT_OR_STRING) ? null : schema.get(keyword);
+        return keyword.equals("anyOf") && Json.flag(schema, QuantitySchemas.INT_OR_STRING) ? null : schema.get(keyword);
     }
 
     private void flags(JsonObject old, JsonObject now, String path) {
-        if (Json.flag(old, PRESERVING) != Json.flag(now, PRESERVING)) {
-            boolean kept = Json.flag(now, PRESERVING);
+        if (Json.flag(old, TypeLimits.PRESERVING) != Json.flag(now, TypeLimits.PRESERVING)) {
+            boolean kept = Json.flag(now, TypeLimits.PRESERVING);
             add(
                     kept ? Impact.SAFE : Impact.BREAKING,
                     path,
@@ -173,7 +177,7 @@ final class SchemaDiff {
         }
         String map = "x-kubernetes-map-type";
         if (!Json.equal(old.get(map), now.get(map))) {
-            add(Impact.RISKY, path, "merge strategy changed: " + DefinitionDiff.changed(old.get(map), now.get(map)));
+            add(Impact.RISKY, path, "merge strategy changed: " + ValueDiff.changed(old.get(map), now.get(map)));
         }
     }
 
@@ -183,28 +187,28 @@ final class SchemaDiff {
     }
 
     private static JsonArray keys(JsonObject schema) {
-        return Json.array(DefinitionDiff.texts(Json.list(schema, "x-kubernetes-list-map-keys")));
+        return Json.array(ValueDiff.texts(Json.list(schema, "x-kubernetes-list-map-keys")));
     }
 
     private void properties(JsonObject old, JsonObject now, String path) {
         JsonObject before = Json.object(old, "properties");
         JsonObject after = Json.object(now, "properties");
-        Set<String> required = DefinitionDiff.texts(Json.list(old, "required"));
-        Set<String> demanded = DefinitionDiff.texts(Json.list(now, "required"));
+        Set<String> required = ValueDiff.texts(Json.list(old, "required"));
+        Set<String> demanded = ValueDiff.texts(Json.list(now, "required"));
         for (String name : before.keySet()) {
             if (after.has(name)) {
                 compare(Json.object(before, name), Json.object(after, name), path + "." + name);
             } else {
-                boolean kept = Json.flag(now, PRESERVING);
+                boolean kept = Json.flag(now, TypeLimits.PRESERVING);
                 add(
                         kept ? Impact.SAFE : Impact.BREAKING,
                         path + "." + name,
-                        kept ? "no longer described, but kept" : DefinitionDiff.FIELD_REMOVED);
+                        kept ? "no longer described, but kept" : FIELD_REMOVED);
             }
         }
         for (String name : after.keySet()) {
             if (!before.has(name)) {
-                added(Json.flag(old, PRESERVING), Json.object(after, name), path + "." + name);
+                added(Json.flag(old, TypeLimits.PRESERVING), Json.object(after, name), path + "." + name);
             }
         }
         for (String name : demanded) {
@@ -218,7 +222,7 @@ final class SchemaDiff {
                 add(Impact.BREAKING, path + "." + name, "required, and no longer defaulted");
             }
         }
-        DefinitionDiff.minus(required, demanded).stream()
+        ValueDiff.minus(required, demanded).stream()
                 .filter(after::has)
                 .forEach(name -> add(Impact.SAFE, path + "." + name, "no longer required"));
     }
@@ -237,13 +241,14 @@ final class SchemaDiff {
         if (before != null && after != null) {
             compare(before, after, path + "{}");
         } else if (before != null) {
-            boolean kept = Json.flag(now, PRESERVING);
+            boolean kept = Json.flag(now, TypeLimits.PRESERVING);
             add(
                     kept ? Impact.SAFE : Impact.BREAKING,
                     path,
                     kept ? "values no longer described, but kept" : "additional properties are pruned");
         } else if (after != null) {
-            boolean narrower = Json.flag(old, PRESERVING) && !type(after).equals("anything");
+            boolean narrower =
+                    Json.flag(old, TypeLimits.PRESERVING) && !type(after).equals("anything");
             add(
                     narrower ? Impact.BREAKING : Impact.SAFE,
                     path,

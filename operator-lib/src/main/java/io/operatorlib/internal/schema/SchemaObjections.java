@@ -70,7 +70,7 @@ public final class SchemaObjections {
     }
 
     private static boolean typed(JsonElement value, JsonObject schema) {
-        if (Json.flag(schema, SchemaDiff.INT_OR_STRING)) {
+        if (Json.flag(schema, QuantitySchemas.INT_OR_STRING)) {
             return value instanceof JsonPrimitive primitive && (primitive.isString() || whole(primitive));
         }
         return switch (Json.text(schema, "type")) {

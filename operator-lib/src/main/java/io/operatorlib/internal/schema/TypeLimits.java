@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  * clients update a stored object as long as its invalid field stays unchanged (validation ratcheting).
  */
 public final class TypeLimits {
+    static final String PRESERVING = "x-kubernetes-preserve-unknown-fields";
+
     private static final String URI_CHARACTER = "[^\\x00-\\x20\\x7F-\\xA0\\p{Z}\"<>\\\\^`{|}%]";
     private static final String URI_CHARACTERS = "^" + URI_CHARACTER + "*(%[0-9A-Fa-f]{2}" + URI_CHARACTER + "*)*$";
 
@@ -93,7 +95,7 @@ public final class TypeLimits {
     /** Restricts the keys of a map to those that can be read. That takes a rule, which cannot see untyped values. */
     static void addForKeys(JsonObject map, Class<?> keys) {
         JsonObject values = Json.object(map, "additionalProperties");
-        boolean visible = !values.toString().contains(SchemaDiff.PRESERVING);
+        boolean visible = !values.toString().contains(PRESERVING);
         if (visible && keys.isEnum() && !Codec.words(keys, JavaNames.DEFAULT).isEmpty()) {
             List<String> words = Codec.allWords(keys, JavaNames.DEFAULT);
             map.addProperty("maxProperties", words.size()); // bounds the estimated cost of the rule

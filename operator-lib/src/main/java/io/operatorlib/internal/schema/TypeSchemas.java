@@ -385,7 +385,10 @@ public final class TypeSchemas {
                 properties.add(member.name(), property(member, at));
                 addOtherNames(member, properties);
             }
-            if (isWritten(member) && properties.has(member.name()) && !isModel(raw) && !Fabric8Models.includes(raw)) {
+            if (isWritten(member)
+                    && properties.has(member.name())
+                    && !isModel(raw)
+                    && !BeanProperty.isFabric8Model(raw)) {
                 written.add(new Member(path, member));
             }
         }

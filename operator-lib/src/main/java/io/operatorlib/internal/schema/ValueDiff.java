@@ -55,10 +55,10 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         } else if (has.isEmpty() && !had.isEmpty()) {
             report(false, "any value is allowed");
         } else {
-            Set<String> before = DefinitionDiff.texts(had);
-            Set<String> after = DefinitionDiff.texts(has);
-            DefinitionDiff.minus(before, after).forEach(gone -> report(true, "value " + gone + " removed"));
-            DefinitionDiff.minus(after, before).forEach(more -> report(false, "value " + more + " added"));
+            Set<String> before = texts(had);
+            Set<String> after = texts(has);
+            minus(before, after).forEach(gone -> report(true, "value " + gone + " removed"));
+            minus(after, before).forEach(more -> report(false, "value " + more + " added"));
         }
     }
 
@@ -123,7 +123,7 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         if (!Json.equal(had, has)) {
             // the former pattern, or the empty text
             boolean widened = had != null && has != null && has.getAsString().equals("^$|" + had.getAsString());
-            report(has != null && !widened, name + " " + DefinitionDiff.changed(had, has));
+            report(has != null && !widened, name + " " + changed(had, has));
         }
     }
 
@@ -131,5 +131,21 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         return schema.get(keyword) instanceof JsonPrimitive primitive && primitive.isNumber()
                 ? primitive.getAsBigDecimal()
                 : null;
+    }
+
+    static String changed(@Nullable JsonElement old, @Nullable JsonElement now) {
+        return old == null ? "added as " + now : now == null ? old + " removed" : "changed from " + old + " to " + now;
+    }
+
+    static Set<String> minus(Set<String> all, Set<String> without) {
+        var rest = new TreeSet<>(all);
+        rest.removeAll(without);
+        return rest;
+    }
+
+    static Set<String> texts(List<JsonElement> elements) {
+        var texts = new TreeSet<String>();
+        elements.forEach(element -> texts.add(element.isJsonPrimitive() ? element.getAsString() : element.toString()));
+        return texts;
     }
 }

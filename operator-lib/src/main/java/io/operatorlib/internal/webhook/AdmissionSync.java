@@ -30,6 +30,9 @@ import org.slf4j.Logger;
  * <p><b>Limits.</b> Two releases with different webhooks overwrite each other's entries until one of them has ended.
  */
 final class AdmissionSync {
+    /** The port of the Service in front of the replicas. */
+    static final int SERVICE_PORT = 443;
+
     private static final Logger LOG = Loggers.get(AdmissionSync.class);
 
     private final KubeClient client;
@@ -159,7 +162,7 @@ final class AdmissionSync {
             service.addProperty("namespace", server.namespace());
             service.addProperty("name", serviceName);
             service.addProperty("path", phase.path());
-            service.addProperty("port", ConversionWebhookManager.SERVICE_PORT);
+            service.addProperty("port", SERVICE_PORT);
             config.add("service", service);
         } else {
             config.addProperty(

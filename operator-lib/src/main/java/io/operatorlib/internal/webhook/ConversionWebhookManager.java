@@ -59,9 +59,6 @@ public final class ConversionWebhookManager implements AutoCloseable {
     /** Each check costs two cheap reads. All API servers of a cluster notice a changed CRD in less than 10 s. */
     public static final Pace USUAL = new Pace(Duration.ofSeconds(5), Duration.ofSeconds(10));
 
-    /** The port of the Service in front of the replicas. */
-    static final int SERVICE_PORT = 443;
-
     private static final Logger LOG = Loggers.get(ConversionWebhookManager.class);
 
     /**
@@ -210,7 +207,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
     private static ConversionWebhook webhook(ConversionServer settings) {
         return settings.url().isEmpty()
                 ? ConversionWebhook.service(
-                        settings.namespace(), settings.service(), SERVICE_PORT, ConversionServer.PATH)
+                        settings.namespace(), settings.service(), AdmissionSync.SERVICE_PORT, ConversionServer.PATH)
                 : ConversionWebhook.url(settings.url());
     }
 

@@ -63,7 +63,7 @@ public final class ApiServer {
     /** Creates a server with a given rule book. Several servers can share one, which saves the time to load it. */
     public static ApiServer create(Scheduler scheduler, RuleBook rules) {
         var server = new ApiServer(scheduler, rules);
-        InitialObjects.of(server);
+        InitialObjects.create(request -> server.handle(Caller.ADMIN, request));
         return server;
     }
 

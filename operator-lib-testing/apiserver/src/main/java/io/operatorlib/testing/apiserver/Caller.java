@@ -1,6 +1,5 @@
 package io.operatorlib.testing.apiserver;
 
-import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,6 +38,9 @@ public record Caller(String name, List<String> groups) {
 
     /** A service account, with the groups that Kubernetes gives it. */
     public static Caller serviceAccount(String namespace, String name) {
-        return user(Rbac.serviceAccountName(namespace, name), SERVICE_ACCOUNTS, "system:serviceaccounts:" + namespace);
+        return user(
+                "system:serviceaccount:" + namespace + ":" + name,
+                SERVICE_ACCOUNTS,
+                "system:serviceaccounts:" + namespace);
     }
 }

@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import java.util.List;
+import java.util.function.Function;
 
 /** Creates the objects that every new cluster has: namespaces, default roles and the API server's Service. */
 final class InitialObjects {
@@ -11,7 +12,7 @@ final class InitialObjects {
 
     private InitialObjects() {}
 
-    static void of(ApiServer server) {
+    static void create(Function<ApiRequest, ApiResponse> server) {
         for (String name : NAMESPACES) {
             post(server, "/api/v1/namespaces", "v1", "Namespace", name, "");
         }
@@ -56,7 +57,7 @@ final class InitialObjects {
     }
 
     /** A cluster role, bound to groups by a binding of the same name. */
-    private static void role(ApiServer server, String name, String rules, String... groups) {
+    private static void role(Function<ApiRequest, ApiResponse> server, String name, String rules, String... groups) {
         String path = "/apis/" + RBAC + "/v1/";
         post(server, path + "clusterroles", RBAC + "/v1", "ClusterRole", name, ",'rules':[" + rules + "]");
         var subjects = new java.util.StringJoiner(",");
@@ -73,14 +74,18 @@ final class InitialObjects {
                         + subjects + "]");
     }
 
-    private static void post(ApiServer server, String path, String apiVersion, String kind, String name, String more) {
+    private static void post(
+            Function<ApiRequest, ApiResponse> server,
+            String path,
+            String apiVersion,
+            String kind,
+            String name,
+            String more) {
         String json = "{'apiVersion':'" + apiVersion + "','kind':'" + kind + "','metadata':{'name':'" + name + "'}"
                 + more + "}";
-        ApiResponse reply = server.handle(
-                Caller.ADMIN,
-                ApiRequest.of(ApiRequest.Method.POST, path)
-                        .with("fieldManager", "kube-apiserver")
-                        .withBody("application/json", json.replace('\'', '"')));
+        ApiResponse reply = server.apply(ApiRequest.of(ApiRequest.Method.POST, path)
+                .with("fieldManager", "kube-apiserver")
+                .withBody("application/json", json.replace('\'', '"')));
         if (!reply.ok()) {
             throw new IllegalStateException("cannot create an initial object: " + reply.text());
         }

@@ -73,7 +73,7 @@ public final class AdoptedFields {
     public List<String> finalizers() {
         return Json.object(fields(), "f:metadata", "f:finalizers").keySet().stream()
                 .filter(edge -> edge.startsWith("v:"))
-                .map(edge -> ManagedFields.identity(edge).getAsString())
+                .map(edge -> OwnedItems.identity(edge).getAsString())
                 .toList();
     }
 

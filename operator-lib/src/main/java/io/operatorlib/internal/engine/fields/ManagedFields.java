@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.fields;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.operatorlib.internal.json.Json;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +116,7 @@ public final class ManagedFields {
         if (!(value instanceof JsonArray list) || edge.equals(ITSELF)) {
             return null;
         }
-        JsonElement identity = identity(edge);
+        JsonElement identity = OwnedItems.identity(edge);
         return list.asList().stream()
                 .filter(item -> edge.startsWith("k:") ? mayHaveKeys(item, identity) : Json.equal(item, identity))
                 .findFirst()
@@ -141,11 +140,6 @@ public final class ManagedFields {
             }
         }
         return edge -> byEdge.containsKey(edge) ? byEdge.get(edge) : follow(incomplete, edge);
-    }
-
-    /** The keys of the item, or the element, that a {@code k:} or {@code v:} edge names. */
-    static JsonElement identity(String edge) {
-        return JsonParser.parseString(edge.substring(2));
     }
 
     /** Tells whether an item contradicts none of the keys. It may leave one to the default of the server. */

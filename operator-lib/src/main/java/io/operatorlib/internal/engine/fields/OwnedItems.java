@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.fields;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.operatorlib.internal.json.Fingerprint;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class OwnedItems {
     OwnedItems(JsonObject list) {
         for (String edge : list.keySet()) {
             if (edge.startsWith("k:") || edge.startsWith("v:")) {
-                JsonElement identity = ManagedFields.identity(edge);
+                JsonElement identity = identity(edge);
                 if (edge.startsWith("k:")) {
                     keys.addAll(identity.getAsJsonObject().keySet());
                 }
@@ -46,5 +47,10 @@ final class OwnedItems {
         var identity = new JsonObject();
         keys.stream().filter(object::has).forEach(key -> identity.add(key, object.get(key)));
         return Fingerprint.of(identity);
+    }
+
+    /** The keys of the item, or the element, that a {@code k:} or {@code v:} edge names. */
+    static JsonElement identity(String edge) {
+        return JsonParser.parseString(edge.substring(2));
     }
 }

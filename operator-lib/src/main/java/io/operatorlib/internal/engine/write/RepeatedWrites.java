@@ -4,7 +4,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> The events for a resource are compared with the versions that its writes returned. As long as all of
  * them are about its own writes, and each reconcile only repeats writes of the reconciles before it, the next one waits
- * for {@link #DELAY}.
+ * for {@link UnstableObjects#DELAY}.
  *
  * <p><b>Guarantees.</b> A change by another client, changed external state and the time that a plan has asked for start a
  * reconcile at once. So does a write of an object that was not written before: that is progress. The first repetition
@@ -32,11 +31,6 @@ import org.jspecify.annotations.Nullable;
  * that it wrote.
  */
 public final class RepeatedWrites {
-    /**
-     * The first delay is as long as a few reconciles with their writes. At the longest one, a thousand such resources
-     * cause two writes a second.
-     */
-    static final Backoff DELAY = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(10));
 
     /** So many events between two reconciles are not all about our own writes. */
     private static final int MOST_EVENTS = 1_000;
@@ -164,14 +158,14 @@ public final class RepeatedWrites {
         var chain = chains.computeIfAbsent(resource, any -> new Chain());
         chain.repetitions = chain.effects.addAll(effects) ? 0 : chain.repetitions + 1;
         chain.asked = requeueAfter
-                .filter(time -> time.compareTo(DELAY.cap()) < 0)
+                .filter(time -> time.compareTo(UnstableObjects.DELAY.cap()) < 0)
                 .map(time -> now + time.toNanos())
                 .orElse(null);
         chain.notBefore = now;
         if (chain.repetitions > 0 && !retryAfter.isZero()) {
             chain.notBefore = now + retryAfter.toNanos();
         } else if (chain.repetitions > 1) {
-            Duration time = DELAY.delay(chain.repetitions - 1);
+            Duration time = UnstableObjects.DELAY.delay(chain.repetitions - 1);
             chain.notBefore = now + time.toNanos();
             return Optional.of(new Delay(time, chain.statusFields));
         }

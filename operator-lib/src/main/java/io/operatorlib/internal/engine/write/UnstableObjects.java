@@ -16,6 +16,7 @@ import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.JobRun;
 import io.operatorlib.internal.pods.Revision;
+import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,12 @@ import org.jspecify.annotations.Nullable;
  * the last Job of each name.
  */
 final class UnstableObjects {
+    /**
+     * The first delay is as long as a few reconciles with their writes. At the longest one, a thousand such resources
+     * cause two writes a second.
+     */
+    static final Backoff DELAY = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(10));
+
     private static final int PROMPT = 2;
 
     /** A person who edits an object by hand gives up sooner. */
@@ -153,9 +160,7 @@ final class UnstableObjects {
     /** Records the creation of a Job. */
     synchronized void ran(ResourceKey resource, DesiredObject job, long now) {
         Map<ObjectRef, Runs> own = jobs.computeIfAbsent(resource, any -> new HashMap<>());
-        own.values()
-                .removeIf(
-                        runs -> now - runs.at() > 2 * RepeatedWrites.DELAY.cap().toNanos());
+        own.values().removeIf(runs -> now - runs.at() > 2 * DELAY.cap().toNanos());
         Runs before = own.get(job.target());
         int count = before == null || sameInput(before.last(), job.json()) ? 1 : before.count() + 1;
         own.put(job.target(), new Runs(count, now, job.json()));
@@ -169,8 +174,8 @@ final class UnstableObjects {
     /** @param excess the number of writes beyond those that are prompt */
     private boolean tooSoon(ResourceKey resource, int excess, Duration since) {
         return excess > 0
-                && since.compareTo(RepeatedWrites.DELAY.delay(excess)) < 0
-                && since.compareTo(intervals.getOrDefault(resource, RepeatedWrites.DELAY.cap())) < 0;
+                && since.compareTo(DELAY.delay(excess)) < 0
+                && since.compareTo(intervals.getOrDefault(resource, DELAY.cap())) < 0;
     }
 
     /** Records a write that has changed an object. */

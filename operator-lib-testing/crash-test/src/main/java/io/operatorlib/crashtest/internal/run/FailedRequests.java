@@ -7,21 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Collects the failed requests that can explain why an operator does not do its work. */
 final class FailedRequests {
 
-    /** Subresources that need a process behind the pod or Service. */
-    private static final Pattern STREAM = Pattern.compile("(exec|attach|portforward|proxy|log)(/.*)?");
-
     private final Map<String, Integer> unsupported = new TreeMap<>();
     private final Map<String, Integer> refused = new TreeMap<>();
     private final Set<String> succeeded = new HashSet<>();
-
-    static boolean isStream(Call call) {
-        return STREAM.matcher(call.subresource()).matches();
-    }
 
     void ended(Call call, int status) {
         if (status == 0 || call.resource().isEmpty()) {
@@ -33,11 +25,11 @@ final class FailedRequests {
         } else if (status == 405
                 || status == 415
                 || status == 501
-                || (isStream(call) && status != 403 && status != 404)
+                || (Calls.isStream(call) && status != 403 && status != 404)
                 || (status == 404 && call.verb().equals("list"))) {
             unsupported.put(request, status);
-        } else if (isStream(call)
-                || (Traffic.isWrite(call)
+        } else if (Calls.isStream(call)
+                || (Calls.isWrite(call)
                         && status != 409
                         && (status != 404 || call.verb().equals("create")))) {
             refused.put(request, status);

@@ -66,7 +66,7 @@ final class Injector {
     private synchronized boolean claim(Fault fault, Call call) {
         boolean hit = isNext(fault)
                 && call != lastHit
-                && Traffic.isWrite(call)
+                && Calls.isWrite(call)
                 && fault.write().matches(traffic.write(call))
                 && traffic.accepted().stream().filter(fault.write()::matches).count() >= fault.occurrence() - 1;
         if (hit) {
@@ -80,7 +80,7 @@ final class Injector {
         if (claim(fault, call)) {
             outages.add(fault);
         }
-        return outages.contains(fault) && Traffic.isWrite(call) && fault.write().matches(traffic.write(call));
+        return outages.contains(fault) && Calls.isWrite(call) && fault.write().matches(traffic.write(call));
     }
 
     private boolean isNext(Fault fault) {

@@ -19,7 +19,7 @@ final class InvalidWrites {
     private final Map<String, String> objects = new HashMap<>();
 
     void record(ApiProxy proxy) {
-        proxy.on(Traffic::isWrite).observe(this::ended);
+        proxy.on(Calls::isWrite).observe(this::ended);
     }
 
     private synchronized void ended(Call call, int status) {

@@ -17,9 +17,6 @@ final class Traffic {
     /** Bounds the memory that an operator in a hot loop takes. */
     private static final int MAX_RECORDED = 5_000;
 
-    private static final Set<String> GROUPS_WITHOUT_EFFECT =
-            Set.of("coordination.k8s.io", "events.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
-
     private final long begun = System.nanoTime();
     private final List<Activity.Event> timeline = new ArrayList<>();
     private final List<Write> accepted = new ArrayList<>();
@@ -39,21 +36,7 @@ final class Traffic {
     void record(ApiProxy proxy) {
         proxy.on(any -> true).before(this::arrived);
         proxy.on(call -> !call.verb().equals("watch")).observe(this::ended);
-        proxy.on(Traffic::isWrite).then(this::accept);
-    }
-
-    /** Events, leader election, access reviews, commands in pods and dry runs are not points for faults. */
-    static boolean isWrite(Call call) {
-        return call.mutating()
-                && isWork(call)
-                && !FailedRequests.isStream(call)
-                && !call.request().query().containsKey("dryRun");
-    }
-
-    private static boolean isWork(Call call) {
-        return !call.resource().isEmpty()
-                && !GROUPS_WITHOUT_EFFECT.contains(call.group())
-                && !(call.group().isEmpty() && call.resource().equals("events"));
+        proxy.on(Calls::isWrite).then(this::accept);
     }
 
     synchronized Write write(Call call) {
@@ -68,15 +51,15 @@ final class Traffic {
         boolean lists = call.verb().equals("list");
         boolean watches = call.verb().equals("watch");
         inFlight += watches ? 0 : 1;
-        requested |= isWork(call);
-        connected |= isWork(call) && (lists || watches);
+        requested |= Calls.isWork(call);
+        connected |= Calls.isWork(call) && (lists || watches);
         acceptsStaleLists |= lists && "0".equals(call.request().query().get("resourceVersion"));
         if (call.mutating()
                 && call.group().equals("coordination.k8s.io")
                 && !call.namespace().isEmpty()) {
             leases.add(new ResourceKey(call.namespace(), RequestBodies.name(call)));
         }
-        if ((isWrite(call) || FailedRequests.isStream(call)) && timeline.size() < MAX_RECORDED) {
+        if ((Calls.isWrite(call) || Calls.isStream(call)) && timeline.size() < MAX_RECORDED) {
             List<String> fields = RequestBodies.patchedFields(call);
             lines.put(call, timeline.size());
             note("  " + write(call) + (fields.isEmpty() ? "" : " " + fields));

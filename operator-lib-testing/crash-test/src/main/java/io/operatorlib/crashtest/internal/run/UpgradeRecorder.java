@@ -52,9 +52,9 @@ final class UpgradeRecorder {
     void record(ApiProxy proxy) {
         Predicate<Call> ofCrd = call -> call.resource().equals("customresourcedefinitions")
                 && call.subresource().isEmpty();
-        proxy.on(ofCrd.and(Traffic::isWrite)).observe(this::noteCrd);
+        proxy.on(ofCrd.and(Calls::isWrite)).observe(this::noteCrd);
         proxy.on(ofCrd.negate()
-                        .and(Traffic::isWrite)
+                        .and(Calls::isWrite)
                         .and(call -> !call.subresource().equals("status")))
                 .then(this::readWritten);
     }

@@ -57,18 +57,6 @@ public record Fault(FaultKind kind, Write write, int occurrence) {
         return write.step();
     }
 
-    /** Whether the scenario has a place for this fault. */
-    public boolean fits(Scenario scenario) {
-        return step() <= scenario.steps().size()
-                && switch (kind) {
-                    case CONFLICT ->
-                        write.verb().equals("update") || write.verb().equals("patch");
-                    case KILLED_THEN_DELETED -> scenario.deletesAfter(step());
-                    case MISSED_EVENTS -> step() > 0;
-                    default -> true;
-                };
-    }
-
     /** What happened, as a clause. */
     public String describe() {
         return kind.describe((kind == FaultKind.MISSED_EVENTS ? "" : "\"" + point() + "\" in ") + "step " + step());

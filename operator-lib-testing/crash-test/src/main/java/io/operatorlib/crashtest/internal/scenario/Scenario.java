@@ -49,7 +49,7 @@ public record Scenario(
     /** @throws CannotTestException if a fault of these trials cannot happen here */
     public void requirePlaceFor(List<List<Fault>> trials) {
         for (Fault fault : trials.stream().flatMap(List::stream).toList()) {
-            if (!fault.fits(this)) {
+            if (!allows(fault)) {
                 throw new CannotTestException(
                         "'" + fault + "' cannot happen in this scenario; copy a fault from its report");
             }
@@ -59,5 +59,18 @@ public record Scenario(
     /** Whether the step after this one is a deletion. */
     public boolean deletesAfter(int number) {
         return number < steps.size() && steps.get(number).deletes();
+    }
+
+    /** Whether the scenario has a place for this fault. */
+    public boolean allows(Fault fault) {
+        return fault.step() <= steps().size()
+                && switch (fault.kind()) {
+                    case CONFLICT ->
+                        fault.write().verb().equals("update")
+                                || fault.write().verb().equals("patch");
+                    case KILLED_THEN_DELETED -> deletesAfter(fault.step());
+                    case MISSED_EVENTS -> fault.step() > 0;
+                    default -> true;
+                };
     }
 }

@@ -97,7 +97,7 @@ final class FaultPoints {
                 var fault = new Fault(kind, write, occurrence);
                 if (kind != FaultKind.MISSED_EVENTS
                         && occurrence <= (kind == FaultKind.OUTAGE ? 1 : MAX_OCCURRENCES)
-                        && fault.fits(scenario)) {
+                        && scenario.allows(fault)) {
                     faults.add(fault);
                 }
             }

@@ -40,12 +40,12 @@ final class Runs {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Lock entrance = new ReentrantLock(true);
     private final AtomicInteger running = new AtomicInteger();
-    private final Search.Runner runner;
+    private final Runner runner;
     private final Semaphore places;
     private final DoubleSupplier load;
     private final int cpus;
 
-    Runs(Search.Runner runner, int limit) {
+    Runs(Runner runner, int limit) {
         this(
                 runner,
                 limit,
@@ -54,7 +54,7 @@ final class Runs {
     }
 
     /** @param load the share of the processors that was used since the last call */
-    Runs(Search.Runner runner, int limit, int cpus, DoubleSupplier load) {
+    Runs(Runner runner, int limit, int cpus, DoubleSupplier load) {
         this.runner = runner;
         this.places = new Semaphore(limit, true);
         this.cpus = cpus;

@@ -1,10 +1,8 @@
 package io.operatorlib.crashtest.internal.search;
 
-import io.operatorlib.crashtest.internal.run.RunPlan;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,11 +26,6 @@ public final class Search {
 
     /** Fixed, so that the same writes give the same pairs. */
     private static final long PAIR_SEED = 1;
-
-    /** Plays one run. */
-    public interface Runner {
-        RunResult play(RunPlan plan) throws IOException, InterruptedException;
-    }
 
     private final Scenario scenario;
     private final Runs runs;

@@ -144,7 +144,7 @@ class SearchTest {
     @CsvSource({"Ready, PASSED", "late, RECOVERED_LATE", "Stuck Ready Ready, FAILED", "Stuck late late, FAILED"})
     void aStrictTestJudgesEachRunAfterThePatience(String runs, Verdict verdict) throws InterruptedException {
         Iterator<String> phases = List.of(runs.split(" ")).iterator();
-        Search.Runner runner = plan ->
+        Runner runner = plan ->
                 result(plan, plan.isReference() ? "Ready" : plan.patientAt().test(0) ? phases.next() : "Pending");
         var search = new Search(scenario(0, FaultKind.KILLED_AFTER), runner, line -> {}).strict(true);
 
@@ -217,7 +217,7 @@ class SearchTest {
 
     @Test
     void theLastOfAVaryingNumberOfWritesIsHit() throws InterruptedException {
-        Search.Runner runner = plan -> {
+        Runner runner = plan -> {
             int hit = plan.isReference() ? 0 : plan.faults().get(0).occurrence();
             return result(
                     plan,
@@ -235,7 +235,7 @@ class SearchTest {
     void findingsAreGroupedByCauseAndNotByField() throws InterruptedException {
         List<Write> writes = Stream.of("a", "b", "c", "d").map(WRITE::named).toList();
         Map<String, String> ends = Map.of("a", "Stuck+x", "b", "Stuck", "d", "Stuck");
-        Search.Runner runner = plan -> {
+        Runner runner = plan -> {
             String hit = plan.isReference() ? "" : plan.faults().get(0).write().name();
             return result(
                     plan,
@@ -285,7 +285,7 @@ class SearchTest {
     void furtherRunsWaitWhileTheMachineIsSaturated() throws InterruptedException {
         var samples = new AtomicInteger();
         var started = new LinkedBlockingQueue<Integer>();
-        Search.Runner endless = plan -> {
+        Runner endless = plan -> {
             started.add(samples.get());
             new CountDownLatch(1).await();
             throw new AssertionError();

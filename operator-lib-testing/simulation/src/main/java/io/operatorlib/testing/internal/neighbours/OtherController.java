@@ -88,7 +88,7 @@ public final class OtherController {
         if (WITH_DATA.contains(id.resource())) {
             return Optional.of("{\"data\": {\"" + Marks.MARK + "\": \"dHJ1ZQ==\"}}");
         }
-        return SidecarWebhook.WORKLOADS.contains(id.resource())
+        return Survey.WORKLOADS.contains(id.resource())
                 ? Optional.of(
                         "{\"spec\": {\"template\": {\"metadata\": {\"annotations\": {\"" + KEY + "\": \"true\"}}}}}")
                 : Optional.empty();

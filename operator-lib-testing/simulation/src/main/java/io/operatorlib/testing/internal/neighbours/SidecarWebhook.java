@@ -5,7 +5,6 @@ import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A mutating webhook that injects a sidecar as the first container of new pods and of the pod templates of workloads.
@@ -13,7 +12,6 @@ import java.util.Set;
  * <p><b>Limits.</b> Pods that run to an end get none: such a sidecar would keep them from ending, whatever the operator does.
  */
 public final class SidecarWebhook {
-    static final Set<String> WORKLOADS = Set.of("deployments.apps", "statefulsets.apps", "daemonsets.apps");
 
     private static final String URL = "https://" + Marks.MARK + ".invalid/inject";
     private static final String NAME = Marks.MARK + "-proxy";
@@ -41,12 +39,6 @@ public final class SidecarWebhook {
                 : List.of();
     }
 
-    static boolean isTarget(String resource, JsonObject object) {
-        return WORKLOADS.contains(resource)
-                || (resource.equals("pods")
-                        && Json.text(object, "spec", "restartPolicy").equals("Always"));
-    }
-
     private void play() {
         stage.cluster.server().webhook(URL, this::answer);
         stage.requireInjected(stage.api.create(
@@ -65,7 +57,7 @@ public final class SidecarWebhook {
         var response = new JsonObject();
         response.addProperty("uid", Json.text(request, "uid"));
         response.addProperty("allowed", true);
-        boolean wanted = !pod || isTarget("pods", object);
+        boolean wanted = !pod || Survey.keepsPodsRunning("pods", object);
         if (wanted
                 && Json.objects(spec, "containers").stream()
                         .noneMatch(container -> Json.text(container, "name").equals(NAME))) {

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ public record Survey(
         Set<String> watched,
         boolean runsPods,
         int replicas) {
+    static final Set<String> WORKLOADS = Set.of("deployments.apps", "statefulsets.apps", "daemonsets.apps");
 
     /** @param verb {@code created}, {@code changed} or {@code deleted} */
     record Write(String verb, String resource) {
@@ -58,8 +60,7 @@ public record Survey(
                 writes.add(Write.of(change));
             }
             if (after != null && change.before() == null && stage.history.isSetUp()) {
-                runsPods.compareAndSet(
-                        false, SidecarWebhook.isTarget(change.id().resource(), after));
+                runsPods.compareAndSet(false, keepsPodsRunning(change.id().resource(), after));
             }
         });
         stage.play(() -> {
@@ -80,5 +81,11 @@ public record Survey(
                 stage.sim.operators().size());
         stage.scenario.finish();
         return survey;
+    }
+
+    static boolean keepsPodsRunning(String resource, JsonObject object) {
+        return WORKLOADS.contains(resource)
+                || (resource.equals("pods")
+                        && Json.text(object, "spec", "restartPolicy").equals("Always"));
     }
 }

@@ -82,12 +82,11 @@ public final class ExecSession {
     public static Optional<JsonObject> serve(Connection.Allowed allowed, HttpExchange exchange) throws IOException {
         HttpRequest http = exchange.request();
         Optional<String> key = http.header("sec-websocket-key");
-        Optional<String> protocol = PodSessions.offered(http, "sec-websocket-protocol", List.of(V5, V4));
+        Optional<String> protocol = offered(http, "sec-websocket-protocol", List.of(V5, V4));
         if (key.isPresent() && protocol.isPresent()) {
             start(allowed, http, new ExecChannels.OverWebSocket(WebSocket.accept(exchange, key.get(), protocol.get())));
         } else if (http.header("upgrade").filter(SPDY::equalsIgnoreCase).isPresent()
-                && PodSessions.offered(http, "x-stream-protocol-version", List.of(V4))
-                        .isPresent()) {
+                && offered(http, "x-stream-protocol-version", List.of(V4)).isPresent()) {
             exchange.header("Upgrade", SPDY);
             exchange.header("X-Stream-Protocol-Version", V4);
             start(allowed, http, ExecChannels.OverSpdy.accept(new SpdyFrames(exchange.upgrade()), announced(http)));
@@ -216,5 +215,13 @@ public final class ExecSession {
         status.addProperty("message", "command terminated with non-zero exit code: exit status " + code);
         status.add("details", details);
         return status;
+    }
+
+    /** The first protocol in a header that is one of the known ones. */
+    static Optional<String> offered(HttpRequest http, String header, List<String> known) {
+        return http.headers().getOrDefault(header, List.of()).stream()
+                .flatMap(line -> Stream.of(line.split(" *, *")))
+                .filter(known::contains)
+                .findFirst();
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Serves {@code exec} and {@code portforward} over WebSockets, which kubectl uses since 1.31, and {@code exec} over SPDY.
@@ -73,20 +72,12 @@ public final class PodSessions {
             return Optional.of(ErrorStatus.notImplemented(
                     "this API server forwards ports only over a WebSocket: take a kubectl of 1.31 or newer"));
         }
-        if (offered(exchange.request(), "sec-websocket-protocol", List.of(ForwardSession.PROTOCOL))
+        if (ExecSession.offered(exchange.request(), "sec-websocket-protocol", List.of(ForwardSession.PROTOCOL))
                 .isEmpty()) {
             return Optional.of(
                     ErrorStatus.badRequest("no WebSocket protocol that this API server knows was asked for"));
         }
         ForwardSession.serve(allowed, exchange, key.get());
         return Optional.empty();
-    }
-
-    /** The first protocol in a header that is one of the known ones. */
-    static Optional<String> offered(HttpRequest http, String header, List<String> known) {
-        return http.headers().getOrDefault(header, List.of()).stream()
-                .flatMap(line -> Stream.of(line.split(" *, *")))
-                .filter(known::contains)
-                .findFirst();
     }
 }

@@ -67,7 +67,7 @@ final class CelRuleChecks {
         if (!rule.reason().isEmpty()) {
             checks.supported(rule.reason(), path.child("reason"), REASONS);
         }
-        if (!rule.fieldPath().isEmpty() && !StructuralRules.hasField(schema, rule.fieldPath())) {
+        if (!rule.fieldPath().isEmpty() && !hasField(schema, rule.fieldPath())) {
             checks.invalid(path.child("fieldPath"), rule.fieldPath(), "must be a valid path");
         }
     }
@@ -100,5 +100,16 @@ final class CelRuleChecks {
                     list == null && rules.schema().extensions().listType().equals("map");
             oldSelf(rules.items(), path.child("items"), known ? null : list == null ? path : list);
         }
+    }
+
+    /** Whether a field path, such as {@code .spec.size}, exists in the schema. */
+    static boolean hasField(Schema schema, String path) {
+        Schema at = schema;
+        for (String name : path.replaceFirst("^\\.", "")
+                .replaceAll("\\['([^']*)'\\]", ".$1")
+                .split("\\.")) {
+            at = at == null ? null : at.part(name);
+        }
+        return at != null && path.startsWith(".");
     }
 }

@@ -262,7 +262,7 @@ public final class DefinitionRules {
             Path at = path.index(i).child("jsonPath");
             if (jsonPath.isEmpty()) {
                 checks.required(at, "");
-            } else if (!StructuralRules.hasField(schema, jsonPath)) {
+            } else if (!CelRuleChecks.hasField(schema, jsonPath)) {
                 checks.invalid(at, jsonPath, "is an invalid path: does not refer to a valid field");
             }
         }

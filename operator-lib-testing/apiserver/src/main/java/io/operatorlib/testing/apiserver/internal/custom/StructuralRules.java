@@ -72,17 +72,6 @@ final class StructuralRules {
         return rules.checks.causes();
     }
 
-    /** Whether a field path, such as {@code .spec.size}, exists in the schema. */
-    static boolean hasField(Schema schema, String path) {
-        Schema at = schema;
-        for (String name : path.replaceFirst("^\\.", "")
-                .replaceAll("\\['([^']*)'\\]", ".$1")
-                .split("\\.")) {
-            at = at == null ? null : at.part(name);
-        }
-        return at != null && path.startsWith(".");
-    }
-
     private void node(JsonObject schema, Path path, Level level) {
         unsupported(schema, path);
         type(schema, path, level);

@@ -12,7 +12,6 @@ import io.operatorlib.testing.apiserver.internal.schema.Schema;
 import io.operatorlib.testing.apiserver.schema.Decoded;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Parses request bodies. */
 final class BodyParser {
@@ -20,7 +19,6 @@ final class BodyParser {
     static final String MERGE_PATCH = "application/merge-patch+json";
     static final String JSON_PATCH = "application/json-patch+json";
     static final String STRATEGIC_PATCH = "application/strategic-merge-patch+json";
-    static final String APPLY_PATCH = "application/apply-patch+yaml";
 
     /** A real server shows this many characters of a body in an error. */
     private static final int SHOWN = 30;
@@ -34,19 +32,9 @@ final class BodyParser {
      */
     record Body(JsonObject object, List<String> warnings) {}
 
-    /** A media type without its parameters. */
-    static String mediaType(String contentType) {
-        int end = contentType.indexOf(';');
-        return (end < 0 ? contentType : contentType.substring(0, end)).strip().toLowerCase(Locale.ROOT);
-    }
-
-    static boolean isApply(String contentType) {
-        return mediaType(contentType).equals(APPLY_PATCH);
-    }
-
     /** Reads a whole object of the kind. */
     static Body object(Call call, ServedKind kind, Options options) {
-        String type = mediaType(call.request().contentType());
+        String type = Options.mediaType(call.request().contentType());
         if (!type.isEmpty() && !type.equals(JSON)) {
             throw ApiError.unsupportedMediaType(List.of(JSON));
         }
@@ -157,7 +145,7 @@ final class BodyParser {
             throw ApiError.badRequest(
                     "the name of the object (" + name + ") does not match the name on the URL (" + call.name() + ")");
         }
-        JsonObject placed = Writes.inNamespace(kind, Meta.with(sent, "name", call.name()), call.namespace());
+        JsonObject placed = inNamespace(kind, Meta.with(sent, "name", call.name()), call.namespace());
         Body body = decoded(kind, placed, parsed.duplicates(), options);
         if (!kind.custom() && kind.rules().fields() instanceof Schema model) {
             JsonObject versioned = Json.with(placed, "apiVersion", kind.apiVersion());
@@ -173,5 +161,25 @@ final class BodyParser {
         } catch (Json.MalformedException e) {
             throw ApiError.badRequest("error decoding patch: " + e.getMessage());
         }
+    }
+
+    /** Sets the namespace of the path, and rejects an object with another one. */
+    static JsonObject inNamespace(ServedKind kind, JsonObject sent, String namespace) {
+        String own = Meta.namespace(sent);
+        if (!kind.namespaced()) {
+            if (!own.isEmpty()) {
+                throw ApiError.badRequest(
+                        "the namespace of the provided object does not match the namespace sent on" + " the request");
+            }
+            return sent;
+        }
+        if (own.equals(namespace)) {
+            return sent;
+        }
+        if (!own.isEmpty()) {
+            throw ApiError.badRequest(
+                    "the namespace of the provided object does not match the namespace sent on the request");
+        }
+        return Meta.with(sent, "namespace", namespace);
     }
 }

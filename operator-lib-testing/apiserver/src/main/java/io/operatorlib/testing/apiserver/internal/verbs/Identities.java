@@ -11,12 +11,48 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /** Generates the metadata of new objects: names, UIDs and times. */
 final class Identities {
+    private static final Set<String> WITHOUT_GENERATION = Set.of(
+            "ConfigMap",
+            "Secret",
+            "ServiceAccount",
+            "Namespace",
+            "Node",
+            "PersistentVolume",
+            "PersistentVolumeClaim",
+            "Service",
+            "Endpoints",
+            "Event",
+            "ResourceQuota",
+            "LimitRange",
+            "ControllerRevision",
+            "Lease",
+            "StorageClass",
+            "ComponentStatus",
+            "ServiceCIDR",
+            "IPAddress",
+            "ResourceClaim",
+            "ResourceClaimTemplate",
+            "APIService",
+            "HorizontalPodAutoscaler",
+            "CertificateSigningRequest",
+            "RuntimeClass",
+            "CSIDriver",
+            "CSINode",
+            "CSIStorageCapacity",
+            "VolumeAttachment",
+            "VolumeAttributesClass",
+            "ClusterRole",
+            "ClusterRoleBinding",
+            "Role",
+            "RoleBinding");
+
     /** The characters of Kubernetes' generated names: no vowels, and none that look alike. */
     private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
@@ -57,7 +93,7 @@ final class Identities {
         }
         meta.addProperty("uid", derivesUids ? deriveUid(kind, sent) : uid());
         meta.addProperty("creationTimestamp", now());
-        if (Strategies.countsGenerations(kind)) {
+        if (countsGenerations(kind)) {
             meta.addProperty("generation", 1);
         }
         return Json.with(sent, "metadata", meta);
@@ -96,5 +132,9 @@ final class Identities {
 
     static String text(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    static boolean countsGenerations(ServedKind kind) {
+        return kind.custom() || !WITHOUT_GENERATION.contains(kind.kind());
     }
 }

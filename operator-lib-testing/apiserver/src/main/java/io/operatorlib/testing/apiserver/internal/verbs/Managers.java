@@ -14,6 +14,10 @@ import java.util.Map;
 
 /** The field managers of an object: {@code metadata.managedFields}, parsed. */
 final class Managers {
+    static final String UPDATE = "Update";
+
+    static final String APPLY = "Apply";
+
     private final Map<Manager, Owned> owned = new LinkedHashMap<>();
 
     /**
@@ -23,11 +27,11 @@ final class Managers {
      * @param apiVersion empty for managers that apply, which are the same at every version
      */
     record Manager(String name, String operation, String apiVersion, String subresource) {
-        static Manager of(Ownership.Writer writer, String apiVersion) {
+        static Manager of(Writer writer, String apiVersion) {
             return new Manager(
                     writer.manager(),
                     writer.operation(),
-                    writer.operation().equals(Ownership.APPLY) ? "" : apiVersion,
+                    writer.operation().equals(APPLY) ? "" : apiVersion,
                     writer.subresource());
         }
     }
@@ -48,7 +52,7 @@ final class Managers {
                 var manager = new Manager(
                         Json.string(entry, "manager"),
                         operation,
-                        operation.equals(Ownership.APPLY) ? "" : version,
+                        operation.equals(APPLY) ? "" : version,
                         Json.string(entry, "subresource"));
                 managers.owned.put(
                         manager,
@@ -125,5 +129,20 @@ final class Managers {
             json.addProperty("subresource", manager.subresource());
         }
         return json;
+    }
+
+    /**
+     * The writer of a change.
+     *
+     * @param operation {@code Apply} or {@code Update}
+     */
+    record Writer(String manager, String operation, String subresource) {
+        static Writer update(Options options, String subresource) {
+            return new Writer(options.fieldManager(), UPDATE, subresource);
+        }
+
+        static Writer apply(Options options, String subresource) {
+            return new Writer(options.fieldManager(), APPLY, subresource);
+        }
     }
 }

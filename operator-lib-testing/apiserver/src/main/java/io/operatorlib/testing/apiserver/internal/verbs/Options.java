@@ -6,6 +6,7 @@ import io.operatorlib.testing.apiserver.schema.Cause;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The options of a write, from its query parameters.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param force whether an apply takes fields from other managers
  */
 record Options(boolean dryRun, String fieldManager, String fieldValidation, boolean force) {
+    static final String APPLY_PATCH = "application/apply-patch+yaml";
 
     private static final int LONGEST_MANAGER = 128;
 
@@ -41,7 +43,7 @@ record Options(boolean dryRun, String fieldManager, String fieldValidation, bool
                             + "\": supported values: \"\", \"Ignore\", \"Strict\", \"Warn\"",
                     "fieldValidation"));
         }
-        boolean apply = BodyParser.isApply(call.request().contentType());
+        boolean apply = isApply(call.request().contentType());
         String manager = call.query("fieldManager");
         if (apply && manager.isEmpty()) {
             causes.add(Cause.required("fieldManager", "is required for apply patch"));
@@ -64,5 +66,15 @@ record Options(boolean dryRun, String fieldManager, String fieldValidation, bool
                 manager.isEmpty() ? "unknown" : manager,
                 validation.isEmpty() ? "Warn" : validation,
                 call.flag("force"));
+    }
+
+    static boolean isApply(String contentType) {
+        return mediaType(contentType).equals(APPLY_PATCH);
+    }
+
+    /** A media type without its parameters. */
+    static String mediaType(String contentType) {
+        int end = contentType.indexOf(';');
+        return (end < 0 ? contentType : contentType.substring(0, end)).strip().toLowerCase(Locale.ROOT);
     }
 }

@@ -15,6 +15,7 @@ import io.operatorlib.testing.apiserver.internal.patch.FieldSet;
 import io.operatorlib.testing.apiserver.internal.patch.FieldSets;
 import io.operatorlib.testing.apiserver.internal.verbs.Managers.Manager;
 import io.operatorlib.testing.apiserver.internal.verbs.Managers.Owned;
+import io.operatorlib.testing.apiserver.internal.verbs.Managers.Writer;
 import io.operatorlib.testing.apiserver.schema.Cause;
 import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.ArrayList;
@@ -30,8 +31,6 @@ import java.util.Optional;
  * are removed from the object.
  */
 final class Ownership {
-    static final String APPLY = "Apply";
-    private static final String UPDATE = "Update";
     private static final String MANAGED_FIELDS = "managedFields";
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -39,21 +38,6 @@ final class Ownership {
 
     Ownership(Identities identities) {
         this.identities = identities;
-    }
-
-    /**
-     * The writer of a change.
-     *
-     * @param operation {@code Apply} or {@code Update}
-     */
-    record Writer(String manager, String operation, String subresource) {
-        static Writer update(Options options, String subresource) {
-            return new Writer(options.fieldManager(), UPDATE, subresource);
-        }
-
-        static Writer apply(Options options, String subresource) {
-            return new Writer(options.fieldManager(), APPLY, subresource);
-        }
     }
 
     /**
@@ -65,7 +49,7 @@ final class Ownership {
 
     /** Updates {@code managedFields} after an update, or after a creation if the old object is empty. */
     JsonObject track(ServedKind kind, JsonObject before, JsonObject next, Writer writer) {
-        if (writer.operation().equals(APPLY) || writer.subresource().equals("binding")) {
+        if (writer.operation().equals(Managers.APPLY) || writer.subresource().equals("binding")) {
             return next;
         }
         JsonArray known = managed(before, next);
@@ -242,7 +226,7 @@ final class Ownership {
         if (!manager.subresource().isEmpty()) {
             text += " with subresource \"" + manager.subresource() + "\"";
         }
-        if (manager.operation().equals(UPDATE)) {
+        if (manager.operation().equals(Managers.UPDATE)) {
             text += " using " + owned.apiVersion();
         }
         return text;

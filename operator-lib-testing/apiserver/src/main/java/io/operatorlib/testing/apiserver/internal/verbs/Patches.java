@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 /** The verb patch. Each media type computes an object's next state from its present one. */
 final class Patches {
     private static final List<String> ALL =
-            List.of(BodyParser.JSON_PATCH, BodyParser.MERGE_PATCH, BodyParser.STRATEGIC_PATCH, BodyParser.APPLY_PATCH);
+            List.of(BodyParser.JSON_PATCH, BodyParser.MERGE_PATCH, BodyParser.STRATEGIC_PATCH, Options.APPLY_PATCH);
 
     private final Store store;
     private final Writes writes;
@@ -35,7 +35,7 @@ final class Patches {
     }
 
     Reply patch(Call call, ServedKind kind) {
-        String type = BodyParser.mediaType(call.request().contentType());
+        String type = Options.mediaType(call.request().contentType());
         boolean known = supported(kind).contains(type);
         if (!ALL.contains(type)) {
             throw ApiError.unknownPatch();
@@ -67,7 +67,7 @@ final class Patches {
         if (!kind.custom()) {
             types.add(BodyParser.STRATEGIC_PATCH);
         }
-        types.add(BodyParser.APPLY_PATCH);
+        types.add(Options.APPLY_PATCH);
         return types;
     }
 
@@ -85,7 +85,7 @@ final class Patches {
 
     private Reply changed(Call call, ServedKind kind, Options options, UnaryOperator<JsonObject> patch) {
         var warnings = new ArrayList<String>();
-        Reply reply = writes.change(call, kind, options, Ownership.Writer.update(options, call.subresource()), old -> {
+        Reply reply = writes.change(call, kind, options, Managers.Writer.update(options, call.subresource()), old -> {
             JsonObject patched = patch.apply(old);
             checkIdentity(kind, old, patched);
             BodyParser.Body body = read(kind, patched, options);
@@ -118,7 +118,7 @@ final class Patches {
             throw ApiError.badRequest("the name of the object (" + Meta.name(patched)
                     + ") does not match the name on the URL (" + Meta.name(old) + ")");
         }
-        Writes.inNamespace(kind, patched, Meta.namespace(old));
+        BodyParser.inNamespace(kind, patched, Meta.namespace(old));
     }
 
     private Reply apply(Call call, ServedKind kind, Options options) {
@@ -130,7 +130,7 @@ final class Patches {
         FieldSets.duplicate("", configuration, kind.rules().fields()).ifPresent(why -> {
             throw ApiError.untypedPatch(kind, call.namespace(), call.name(), why);
         });
-        Ownership.Writer writer = Ownership.Writer.apply(options, call.subresource());
+        Managers.Writer writer = Managers.Writer.apply(options, call.subresource());
         String key = Versions.key(kind, call.namespace(), call.name());
         boolean there = store.get(Versions.stored(kind), key) != null;
         if (!there && call.subresource().isEmpty()) {
@@ -148,7 +148,7 @@ final class Patches {
     }
 
     private JsonObject merged(
-            ServedKind kind, JsonObject live, JsonObject configuration, Ownership.Writer writer, Options options) {
+            ServedKind kind, JsonObject live, JsonObject configuration, Managers.Writer writer, Options options) {
         Ownership.Applied applied = ownership.apply(kind, live, configuration, writer, options.force());
         JsonObject object = PrunedNulls.removed(kind, applied.object());
         if (!kind.custom()) {
@@ -159,7 +159,7 @@ final class Patches {
     }
 
     private Reply created(
-            Call call, ServedKind kind, JsonObject configuration, Options options, Ownership.Writer writer) {
+            Call call, ServedKind kind, JsonObject configuration, Options options, Managers.Writer writer) {
         if (!Meta.uid(configuration).isEmpty()) {
             throw ApiError.conflict(
                     kind,

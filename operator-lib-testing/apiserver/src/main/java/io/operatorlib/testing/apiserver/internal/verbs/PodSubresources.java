@@ -123,7 +123,7 @@ final class PodSubresources {
             throw ApiError.invalid("", "Binding", call.name(), List.of(Cause.required("target.name", "")));
         }
         Options options = Options.of(call, "CreateOptions");
-        Ownership.Writer writer = Ownership.Writer.update(options, "binding");
+        Managers.Writer writer = Managers.Writer.update(options, "binding");
         Reply bound = writes.change(call, pods, options, writer, pod -> {
             JsonObject spec = Json.object(pod, "spec");
             String present = Json.string(spec, "nodeName");

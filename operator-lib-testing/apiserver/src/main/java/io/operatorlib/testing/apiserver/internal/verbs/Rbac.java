@@ -23,11 +23,6 @@ public final class Rbac {
         this.store = store;
     }
 
-    /** The user name of a service account. */
-    public static String serviceAccountName(String namespace, String name) {
-        return "system:serviceaccount:" + namespace + ":" + name;
-    }
-
     /**
      * The attributes of a request that is to be authorized.
      *
@@ -114,7 +109,9 @@ public final class Rbac {
             case "Group" -> caller.groups().contains(name);
             case "ServiceAccount" -> {
                 String own = Json.string(subject, "namespace");
-                yield caller.name().equals(serviceAccountName(own.isEmpty() ? namespace : own, name));
+                yield caller.name()
+                        .equals(Caller.serviceAccount(own.isEmpty() ? namespace : own, name)
+                                .name());
             }
             default -> false;
         };

@@ -48,7 +48,7 @@ final class Reviews {
             case "TokenReview" -> token(Json.string(spec, "token"));
             default -> throw ApiError.notImplemented(kind.kind());
         };
-        Ownership.Writer writer = Ownership.Writer.update(options, "");
+        Managers.Writer writer = Managers.Writer.update(options, "");
         JsonObject owned = ownership.track(kind, new JsonObject(), review, writer);
         return Reply.of(201, Json.with(owned, "status", status), false);
     }

@@ -73,7 +73,7 @@ final class Scales {
 
     private static java.util.function.UnaryOperator<JsonObject> patch(Call call) {
         JsonElement patch = BodyParser.patch(call);
-        return switch (BodyParser.mediaType(call.request().contentType())) {
+        return switch (Options.mediaType(call.request().contentType())) {
             case BodyParser.JSON_PATCH -> old -> JsonPatch.apply(old, patch);
             case BodyParser.MERGE_PATCH, BodyParser.STRATEGIC_PATCH -> {
                 if (!(patch instanceof JsonObject changes)) {
@@ -91,7 +91,7 @@ final class Scales {
             Paths paths,
             Options options,
             java.util.function.UnaryOperator<JsonObject> change) {
-        Ownership.Writer writer = Ownership.Writer.update(options, "scale");
+        Managers.Writer writer = Managers.Writer.update(options, "scale");
         Reply reply = writes.change(call, kind, options, writer, old -> {
             JsonObject scale = change.apply(scale(kind, paths, old));
             Long replicas = Json.integer(Json.object(scale, "spec"), "replicas");

@@ -12,44 +12,9 @@ import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** The differences between kinds when objects are written. */
 final class Strategies {
-    private static final Set<String> WITHOUT_GENERATION = Set.of(
-            "ConfigMap",
-            "Secret",
-            "ServiceAccount",
-            "Namespace",
-            "Node",
-            "PersistentVolume",
-            "PersistentVolumeClaim",
-            "Service",
-            "Endpoints",
-            "Event",
-            "ResourceQuota",
-            "LimitRange",
-            "ControllerRevision",
-            "Lease",
-            "StorageClass",
-            "ComponentStatus",
-            "ServiceCIDR",
-            "IPAddress",
-            "ResourceClaim",
-            "ResourceClaimTemplate",
-            "APIService",
-            "HorizontalPodAutoscaler",
-            "CertificateSigningRequest",
-            "RuntimeClass",
-            "CSIDriver",
-            "CSINode",
-            "CSIStorageCapacity",
-            "VolumeAttachment",
-            "VolumeAttributesClass",
-            "ClusterRole",
-            "ClusterRoleBinding",
-            "Role",
-            "RoleBinding");
 
     /** What a user writes, apart from metadata: most kinds have a spec. */
     private static final List<String> CONTENT = List.of("spec", "webhooks", "template");
@@ -62,10 +27,6 @@ final class Strategies {
         this.store = store;
         this.identities = identities;
         this.addresses = new ServiceAddresses(store);
-    }
-
-    static boolean countsGenerations(ServedKind kind) {
-        return kind.custom() || !WITHOUT_GENERATION.contains(kind.kind());
     }
 
     /** Whether a PUT without a resource version replaces the object unconditionally. */
@@ -222,7 +183,7 @@ final class Strategies {
         if (kind.kind().equals("Service") && kind.group().isEmpty()) {
             result = addresses.updated(result, before);
         }
-        if (countsGenerations(kind) && contentChanged(kind, result, before)) {
+        if (Identities.countsGenerations(kind) && contentChanged(kind, result, before)) {
             result = Meta.with(result, "generation", Meta.generation(before) + 1);
         }
         return result;

@@ -124,7 +124,10 @@ public final class Tokens {
     private String token(JsonObject account, Instant until, List<String> audiences) {
         var claims = new JsonObject();
         claims.add("aud", Json.arrayOf(audiences));
-        claims.addProperty("sub", Rbac.serviceAccountName(Meta.namespace(account), Meta.name(account)));
+        claims.addProperty(
+                "sub",
+                Caller.serviceAccount(Meta.namespace(account), Meta.name(account))
+                        .name());
         claims.addProperty("iss", AUDIENCE);
         claims.addProperty("iat", scheduler.now().getEpochSecond());
         claims.addProperty("exp", until.getEpochSecond());

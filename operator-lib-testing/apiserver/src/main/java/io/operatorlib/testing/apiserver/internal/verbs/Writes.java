@@ -59,13 +59,13 @@ final class Writes {
         Options options = Options.of(call, "CreateOptions");
         BodyParser.Body body = BodyParser.object(call, kind, options);
         JsonObject sent = SigningRequests.from(caller, kind, body.object());
-        return create(kind, call.namespace(), sent, options, Ownership.Writer.update(options, ""))
+        return create(kind, call.namespace(), sent, options, Managers.Writer.update(options, ""))
                 .warning(body.warnings());
     }
 
     /** Creates an object that was parsed from a request. */
-    Reply create(ServedKind kind, String namespace, JsonObject sent, Options options, Ownership.Writer writer) {
-        JsonObject complete = kind.rules().defaulted(inNamespace(kind, sent, namespace));
+    Reply create(ServedKind kind, String namespace, JsonObject sent, Options options, Managers.Writer writer) {
+        JsonObject complete = kind.rules().defaulted(BodyParser.inNamespace(kind, sent, namespace));
         // the writer does not own what a webhook adds
         JsonObject placed =
                 admission.mutated(ownership.track(kind, new JsonObject(), complete, writer), new JsonObject());
@@ -115,30 +115,10 @@ final class Writes {
         }
     }
 
-    /** Sets the namespace of the path, and rejects an object with another one. */
-    static JsonObject inNamespace(ServedKind kind, JsonObject sent, String namespace) {
-        String own = Meta.namespace(sent);
-        if (!kind.namespaced()) {
-            if (!own.isEmpty()) {
-                throw ApiError.badRequest(
-                        "the namespace of the provided object does not match the namespace sent on" + " the request");
-            }
-            return sent;
-        }
-        if (own.equals(namespace)) {
-            return sent;
-        }
-        if (!own.isEmpty()) {
-            throw ApiError.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
-        return Meta.with(sent, "namespace", namespace);
-    }
-
     Reply update(Call call, ServedKind kind) {
         Options options = Options.of(call, "UpdateOptions");
         BodyParser.Body body = BodyParser.object(call, kind, options);
-        JsonObject sent = inNamespace(kind, body.object(), call.namespace());
+        JsonObject sent = BodyParser.inNamespace(kind, body.object(), call.namespace());
         if (Meta.name(sent).isEmpty()) {
             throw ApiError.badRequest("the name of the object (" + call.name()
                     + " based on URL) was undeterminable: name must be provided");
@@ -147,7 +127,7 @@ final class Writes {
             throw ApiError.badRequest("the name of the object (" + Meta.name(sent)
                     + ") does not match the name on the URL (" + call.name() + ")");
         }
-        Ownership.Writer writer = Ownership.Writer.update(options, call.subresource());
+        Managers.Writer writer = Managers.Writer.update(options, call.subresource());
         String key = Versions.key(kind, call.namespace(), call.name());
         if (strategies.createsOnUpdate(kind)
                 && call.subresource().isEmpty()
@@ -162,7 +142,7 @@ final class Writes {
      * has changed the object meanwhile.
      */
     Reply change(
-            Call call, ServedKind kind, Options options, Ownership.Writer writer, UnaryOperator<JsonObject> change) {
+            Call call, ServedKind kind, Options options, Managers.Writer writer, UnaryOperator<JsonObject> change) {
         while (true) {
             Stored old = reads.find(kind, call.namespace(), call.name());
             JsonObject wanted = change.apply(old.json(kind));
@@ -174,7 +154,7 @@ final class Writes {
         }
     }
 
-    private JsonObject next(Call call, ServedKind kind, Stored old, JsonObject wanted, Ownership.Writer writer) {
+    private JsonObject next(Call call, ServedKind kind, Stored old, JsonObject wanted, Managers.Writer writer) {
         JsonObject before = old.json(kind);
         boolean put = call.verb().equals("update");
         checkVersion(kind, old, wanted, put);

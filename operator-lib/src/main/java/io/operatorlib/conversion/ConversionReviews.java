@@ -82,7 +82,7 @@ public final class ConversionReviews {
         response.add("uid", request.get("uid"));
         var result = new JsonObject();
         try {
-            response.add("convertedObjects", converted(request));
+            response.add("convertedObjects", convertObjects(request));
             result.addProperty("status", "Success");
         } catch (ConversionException e) {
             response.add("convertedObjects", new JsonArray());
@@ -93,7 +93,7 @@ public final class ConversionReviews {
         return response;
     }
 
-    private JsonArray converted(JsonObject request) {
+    private JsonArray convertObjects(JsonObject request) {
         String wanted = Json.text(request, "desiredAPIVersion");
         JsonElement objects = Json.at(request, "objects");
         if (objects != null && !objects.isJsonArray()) {
@@ -109,7 +109,7 @@ public final class ConversionReviews {
         return converted;
     }
 
-    private static JsonObject marked(JsonObject converted) {
+    private static JsonObject markProbe(JsonObject converted) {
         if (Json.at(converted, "metadata", "annotations", PROBE) != null) {
             Json.object(converted, "metadata", "annotations").addProperty(PROBE, CONVERTED);
         }
@@ -129,7 +129,7 @@ public final class ConversionReviews {
             if (Codec.isDefaultStatus(object.get("status"))) {
                 object.remove("status"); // a conversion would take it for a report of the operator
             }
-            return marked(conversion.convert(object, wanted));
+            return markProbe(conversion.convert(object, wanted));
         } catch (ConversionException e) {
             throw new ConversionException(
                     e.field(),

@@ -113,7 +113,7 @@ final class CrdClient {
      */
     Optional<LiveCrd> next(LiveCrd known, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, known.resourceVersion(), atMost)) {
-            return watch.next(atMost) instanceof ApiWatch.Line line ? changed(line.json()) : Optional.empty();
+            return watch.next(atMost) instanceof ApiWatch.Line line ? parseChange(line.json()) : Optional.empty();
         } catch (ApiException e) {
             return Optional.empty(); // the watch is not permitted or has failed: the caller polls
         }
@@ -160,7 +160,7 @@ final class CrdClient {
                                 .equals(known.resourceVersion()));
     }
 
-    private static Optional<LiveCrd> changed(String line) {
+    private static Optional<LiveCrd> parseChange(String line) {
         try {
             JsonObject event = Json.parse(line);
             return Json.text(event, "type").equals("MODIFIED")
@@ -174,10 +174,10 @@ final class CrdClient {
     /** Tells whether the kind is served at its version. Needs no permission to read CRDs. */
     boolean served(Kind<?, ?> kind) {
         // every authenticated client may read discovery, and this operator may list the kind itself
-        return discovered(kind) || listed(kind);
+        return isDiscovered(kind) || canList(kind);
     }
 
-    private boolean discovered(Kind<?, ?> kind) {
+    private boolean isDiscovered(Kind<?, ?> kind) {
         try {
             var resources =
                     client.send(ApiRequest.of(ApiRequest.Method.GET, "/apis/" + kind.group() + "/" + kind.version()));
@@ -188,7 +188,7 @@ final class CrdClient {
         }
     }
 
-    private boolean listed(Kind<?, ?> kind) {
+    private boolean canList(Kind<?, ?> kind) {
         try {
             return !client.version(ListQuery.all(KindRef.of(kind))).isEmpty();
         } catch (ApiException e) {

@@ -75,13 +75,13 @@ public record CrdRegistration(
         for (Crd each : crds) {
             Crd crd = preparation.prepared(each);
             new MetadataMigration(kube, scheduler, fieldManager, scope).runBeforeRegistration(crd);
-            while (!registered(registrar, crd, problem)) {
+            while (!tryRegister(registrar, crd, problem)) {
                 scheduler.sleep(AFTER_REFUSAL);
             }
         }
     }
 
-    private static boolean registered(CrdRegistrar registrar, Crd crd, Consumer<String> problem)
+    private static boolean tryRegister(CrdRegistrar registrar, Crd crd, Consumer<String> problem)
             throws InterruptedException {
         try {
             registrar.register(crd);

@@ -135,7 +135,7 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit
      */
     public <T> T decode(Class<T> type, String json) {
-        return checked(() -> gson.getAdapter(type).fromJson(json), "");
+        return readRequired(() -> gson.getAdapter(type).fromJson(json), "");
     }
 
     /**
@@ -144,7 +144,7 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit, starting with the path
      */
     public Object decode(Type type, JsonElement json, String root) {
-        return checked(() -> gson.getAdapter(TypeToken.get(type)).fromJsonTree(json), root);
+        return readRequired(() -> gson.getAdapter(TypeToken.get(type)).fromJsonTree(json), root);
     }
 
     @FunctionalInterface
@@ -153,7 +153,7 @@ public final class Codec {
         T read() throws IOException;
     }
 
-    private static <T> T checked(Reading<T> reading, String root) {
+    private static <T> T readRequired(Reading<T> reading, String root) {
         try {
             T value = reading.read();
             if (value == null) {

@@ -85,7 +85,7 @@ public final class ClientJavaKubeApi implements KubeApi {
     public ClientJavaKubeApi(ApiClient apiClient) {
         this(new ApiClientConnection(
                 apiClient,
-                configured(apiClient.getHttpClient().newBuilder(), dispatcher(threads()))
+                configureClient(apiClient.getHttpClient().newBuilder(), dispatcher(threads()))
                         .build()));
     }
 
@@ -116,7 +116,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         ThreadPoolExecutor threads = threads();
         Dispatcher dispatcher = dispatcher(threads);
         return ClusterDiscovery.ofProcess(
-                () -> configured(new OkHttpClient.Builder(), dispatcher)
+                () -> configureClient(new OkHttpClient.Builder(), dispatcher)
                         .connectionSpecs(List.of(preferringChaCha20(), ConnectionSpec.CLEARTEXT)),
                 InstantSource.system(),
                 threads);
@@ -142,7 +142,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         return dispatcher;
     }
 
-    private static OkHttpClient.Builder configured(OkHttpClient.Builder client, Dispatcher dispatcher) {
+    private static OkHttpClient.Builder configureClient(OkHttpClient.Builder client, Dispatcher dispatcher) {
         return client.dispatcher(dispatcher)
                 .protocols(List.of(Protocol.HTTP_1_1))
                 .socketFactory(new InterruptibleSockets())
@@ -167,7 +167,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         long start = System.nanoTime();
         Access access = access(request, start);
         ApiResponse response = send(request, access, left(request, start));
-        if (response.status() != UNAUTHORIZED || !renewed(access, request, start)) {
+        if (response.status() != UNAUTHORIZED || !renewAccess(access, request, start)) {
             return response;
         }
         response.close();
@@ -216,7 +216,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         }
     }
 
-    private static boolean renewed(Access access, ApiRequest request, long start) {
+    private static boolean renewAccess(Access access, ApiRequest request, long start) {
         try {
             return access.renew(left(request, start));
         } catch (InterruptedException e) {
@@ -238,7 +238,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         long start = System.nanoTime();
         Access access = access(request, start);
         ApiWatch watch = watch(request, access, left(request, start));
-        if (watch.status() != UNAUTHORIZED || !renewed(access, request, start)) {
+        if (watch.status() != UNAUTHORIZED || !renewAccess(access, request, start)) {
             return watch;
         }
         watch.close();
@@ -276,12 +276,12 @@ public final class ClientJavaKubeApi implements KubeApi {
                 .url(url.build())
                 .method(request.method().name(), body(request))
                 .headers(access.headers())
-                .header("Accept", accepted(request))
+                .header("Accept", chooseAcceptHeader(request))
                 .header("User-Agent", "operator-lib")
                 .build();
     }
 
-    private static String accepted(ApiRequest request) {
+    private static String chooseAcceptHeader(ApiRequest request) {
         return request.method().mutating() || request.contentType().isEmpty()
                 ? "application/json"
                 : request.contentType();

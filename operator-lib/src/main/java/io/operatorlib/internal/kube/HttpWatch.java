@@ -63,7 +63,7 @@ public final class HttpWatch implements ApiWatch, Callback {
 
     @Override
     public void onResponse(Call done, Response response) {
-        begun(Thread.currentThread());
+        setReader(Thread.currentThread());
         try (response) {
             if (response.code() != 200) {
                 refusal = refusal(response);
@@ -78,12 +78,12 @@ public final class HttpWatch implements ApiWatch, Callback {
         } catch (InterruptedException e) {
             over();
         } finally {
-            begun(null);
+            setReader(null);
         }
     }
 
     // a late interrupt must not hit the thread while it handles another call
-    private synchronized void begun(@Nullable Thread thread) {
+    private synchronized void setReader(@Nullable Thread thread) {
         reader = thread;
         boolean late = Thread.interrupted();
         if (thread != null && (closed || late)) {

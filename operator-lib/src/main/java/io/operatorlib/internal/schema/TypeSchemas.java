@@ -235,10 +235,10 @@ public final class TypeSchemas {
         if (raw == Object.class || JsonElement.class.isAssignableFrom(raw) || Fabric8Models.isAny(raw)) {
             return Json.parse("{\"x-kubernetes-preserve-unknown-fields\":true}");
         }
-        return withCycleCheck(type, path, () -> composed(type, raw, path));
+        return withCycleCheck(type, path, () -> composeSchema(type, raw, path));
     }
 
-    private JsonObject composed(Type type, Class<?> raw, String path) {
+    private JsonObject composeSchema(Type type, Class<?> raw, String path) {
         if (Collection.class.isAssignableFrom(raw)) {
             JsonObject schema = Json.parse("{\"type\":\"array\"}");
             schema.add("items", schema(argument(type, Collection.class, 0), path + "[]"));
@@ -306,13 +306,13 @@ public final class TypeSchemas {
 
     /** Refuses a container class that Gson cannot fill, such as Guava's immutable ones. */
     private void creatable(Type type, Class<?> raw, JsonElement empty, String path) {
-        if (!created(type, raw, empty)) {
+        if (!canCreate(type, raw, empty)) {
             throw new IllegalArgumentException(path + " is of type " + raw.getSimpleName()
                     + ", which cannot be created from JSON: use List, Set or Map");
         }
     }
 
-    private boolean created(Type type, Class<?> raw, JsonElement empty) {
+    private boolean canCreate(Type type, Class<?> raw, JsonElement empty) {
         try {
             // Gson creates a list for any collection that it does not know
             return List.of(List.class, Set.class, Map.class, Collection.class).contains(raw)
@@ -335,7 +335,7 @@ public final class TypeSchemas {
 
     /** One property for each variant, of which exactly one is set. */
     private JsonObject union(Type type, Class<?> raw, String path) {
-        JsonObject schema = described(raw);
+        JsonObject schema = describeClass(raw);
         var properties = new JsonObject();
         UnionShape.of(type)
                 .variants()
@@ -365,7 +365,7 @@ public final class TypeSchemas {
         return object(raw, attributes.properties(), path);
     }
 
-    private static JsonObject described(Class<?> raw) {
+    private static JsonObject describeClass(Class<?> raw) {
         JsonObject schema = Json.parse("{\"type\":\"object\"}");
         Optional.ofNullable(raw.getAnnotation(Description.class))
                 .map(Description::value)
@@ -375,7 +375,7 @@ public final class TypeSchemas {
     }
 
     private JsonObject object(Class<?> raw, List<SchemaProperty> members, String path) {
-        JsonObject schema = described(raw);
+        JsonObject schema = describeClass(raw);
         var properties = new JsonObject();
         for (SchemaProperty member : members) {
             String at = path + "." + member.name();

@@ -89,7 +89,7 @@ public final class AdmissionReviews {
                     && webhook.kind().group().equals(Json.text(request, "kind", "group"))) {
                 return webhook.kind().version().equals(Json.text(request, "kind", "version"))
                         ? call(phase, webhook, request)
-                        : denied(
+                        : deny(
                                 503,
                                 "ServiceUnavailable",
                                 "this replica admits only " + webhook.kind()
@@ -112,11 +112,11 @@ public final class AdmissionReviews {
         }
         try {
             return phase == AdmissionPhase.DEFAULT
-                    ? defaulted(webhook, typed, Json.object(request, "object", "spec"))
+                    ? applyDefaults(webhook, typed, Json.object(request, "object", "spec"))
                     : response(request, result(webhook.validator().orElseThrow().apply(typed)));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
-            return denied(
+            return deny(
                     500,
                     "InternalError",
                     "the webhook failed with " + e.getClass().getSimpleName() + ": see the log of the operator");
@@ -146,7 +146,7 @@ public final class AdmissionReviews {
         return (S) codec.decode(kind.spec(), Json.object(object, "spec"), "spec");
     }
 
-    private <S> JsonObject defaulted(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject sent) {
+    private <S> JsonObject applyDefaults(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject sent) {
         // encoded first, because the function may change model objects of client-java in place
         JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
         S spec = result(webhook.defaulter().orElseThrow().apply(request));
@@ -189,7 +189,7 @@ public final class AdmissionReviews {
         details.addProperty("kind", Json.text(request, "kind", "kind"));
         details.addProperty("name", Json.text(request, "object", "metadata", "name"));
         details.add("causes", causes);
-        JsonObject response = denied(422, "Invalid", String.join("; ", messages));
+        JsonObject response = deny(422, "Invalid", String.join("; ", messages));
         response.getAsJsonObject("status").add("details", details);
         return response;
     }
@@ -200,7 +200,7 @@ public final class AdmissionReviews {
         return response;
     }
 
-    private static JsonObject denied(int code, String statusReason, String message) {
+    private static JsonObject deny(int code, String statusReason, String message) {
         var status = new JsonObject();
         status.addProperty("code", code);
         status.addProperty("reason", statusReason);

@@ -79,13 +79,13 @@ final class CertificateSecret {
         }
         WebhookCertificates wanted = next.orElseGet(base::orElseThrow);
         JsonObject written = found.isPresent()
-                ? client.replace(SECRETS, secret, filled(found.get(), wanted), secret.name())
+                ? client.replace(SECRETS, secret, addCertificates(found.get(), wanted), secret.name())
                 : client.create(SECRETS, secret.namespace(), fresh(wanted), secret.name());
         LOG.info("certificates written secret={} certificates={}", secret, wanted);
         return WebhookCertificates.read(written);
     }
 
-    private static JsonObject filled(JsonObject secret, WebhookCertificates certificates) {
+    private static JsonObject addCertificates(JsonObject secret, WebhookCertificates certificates) {
         JsonObject copy = secret.deepCopy();
         JsonObject data = Json.object(copy, "data");
         certificates.data().entrySet().forEach(entry -> data.add(entry.getKey(), entry.getValue()));

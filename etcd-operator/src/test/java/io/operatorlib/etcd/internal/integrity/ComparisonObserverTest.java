@@ -145,13 +145,13 @@ final class ComparisonObserverTest {
     }
 
     @Test
-    void norIsAHashThatStillChanges() {
+    void aHashThatStillChangesIsNoFinding() {
         second().damage = () -> hashes;
         assertThat(polls(8)).containsOnly(Verdict.SUSPECTED, Verdict.INCONCLUSIVE);
     }
 
     @Test
-    void norIsAnotherMemberAtTheSameAddress() {
+    void anotherMemberAtTheSameAddressIsNoFinding() {
         second().id++;
         second().damage = () -> 1;
         assertThat(polls(3)).containsOnly(Verdict.INCONCLUSIVE);

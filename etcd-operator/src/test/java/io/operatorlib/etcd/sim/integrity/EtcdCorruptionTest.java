@@ -61,7 +61,7 @@ class EtcdCorruptionTest {
     }
 
     @Test
-    void neitherDoesTheLossOfAMemberAndOfTwoNoneIsTouched() {
+    void aLostMemberIsNotReplacedWhileTheTwoOthersDisagree() {
         play(3, (sim, cluster) -> {
             leader(cluster).dir.damage(1);
             cluster.faults().losePod(false);

@@ -120,7 +120,8 @@ record EndState(
                 texts.add(
                         one.field().path().isEmpty()
                                 ? one.toString()
-                                : one.field() + " is " + shown(one.actual()) + " instead of " + shown(one.expected()));
+                                : one.field() + " is " + formatValue(one.actual()) + " instead of "
+                                        + formatValue(one.expected()));
             }
         }
         counts(faultFree, EndState::remaining, (expected, actual) -> !expected.equals(actual))
@@ -143,15 +144,15 @@ record EndState(
 
     /** The resources of which more or fewer objects were created than in all runs without faults. */
     List<String> createdOtherwise(List<EndState> faultFree) {
-        return described(faultFree, (expected, found) -> !expected.equals(found));
+        return describeCounts(faultFree, (expected, found) -> !expected.equals(found));
     }
 
     /** The resources of which more objects were created than in all runs without faults. */
     List<String> createdTooMany(List<EndState> faultFree) {
-        return described(faultFree, (expected, found) -> found > expected);
+        return describeCounts(faultFree, (expected, found) -> found > expected);
     }
 
-    private List<String> described(List<EndState> faultFree, Wrong wrong) {
+    private List<String> describeCounts(List<EndState> faultFree, Wrong wrong) {
         var texts = new ArrayList<String>();
         counts(faultFree, EndState::created, wrong).forEach((resource, counts) -> {
             int left = remaining().getOrDefault(resource, 0);
@@ -164,7 +165,7 @@ record EndState(
         return texts;
     }
 
-    private static String shown(String value) {
+    private static String formatValue(String value) {
         return value.isEmpty() ? "unset" : value.replace("\n", "\\n").replace("\r", "\\r");
     }
 

@@ -47,7 +47,7 @@ final class FaultFreeRuns<W> {
 
         synchronized List<EndState> first(int count) {
             while (known.size() < count) {
-                known.add(played(FIRST_SEED + known.size(), edits));
+                known.add(playEdits(FIRST_SEED + known.size(), edits));
             }
             return List.copyOf(known.subList(0, count));
         }
@@ -86,7 +86,7 @@ final class FaultFreeRuns<W> {
         return ends.computeIfAbsent(List.copyOf(edits), Ends::new).first(count);
     }
 
-    private EndState played(long seed, List<String> edits) {
+    private EndState playEdits(long seed, List<String> edits) {
         try (var run = new ScenarioRun<>(scenario);
                 var sim = Sim.seeded(seed)) {
             return switch (timing) {

@@ -50,7 +50,7 @@ class CrdChangesTest {
     }
 
     @Test
-    void theTableIsLong() {
+    void theTrialsCoverMoreThanAHundredChanges() {
         assertThat(trials()).hasSizeGreaterThan(100);
     }
 

@@ -78,7 +78,7 @@ class EventsTest {
     }
 
     @Test
-    void theSameWordsInPlanAfterPlanAreOneEventAndOneWrite() {
+    void anEventThatSuccessivePlansRepeatIsWrittenOnce() {
         try (var world = world()) {
             missing(world, "['a.html']");
             for (int i = 0; i < 5; i++) {

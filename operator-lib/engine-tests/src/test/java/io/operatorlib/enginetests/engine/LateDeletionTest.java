@@ -47,7 +47,7 @@ class LateDeletionTest {
     }
 
     @Test
-    void norOneOfAResourceWhoseNameAnotherBears() {
+    void aStatusIsNotWrittenAgainAfterItsResourceWasRecreated() {
         assertThat(effectsWhileItsDeletionIsLate(tellingWhatItSees(), world -> {
                     world.deleteGreeting("hello");
                     world.greet("hello", "yes");

@@ -55,7 +55,7 @@ final class EventDocument {
                 .substring(0, 16);
         // names of some kinds have characters that the name of an Event cannot have, such as system:node
         String name = about.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.-]", "-");
-        return trimmed(name, LONGEST_PREFIX) + "." + digest;
+        return trimName(name, LONGEST_PREFIX) + "." + digest;
     }
 
     static JsonObject of(
@@ -113,12 +113,12 @@ final class EventDocument {
 
     /** The name of an operator in the form that the API demands for the reporter of an Event. */
     static String reporter(String operator) {
-        String name = trimmed(operator.replaceAll("[^A-Za-z0-9_.-]", "-"), LONGEST_REPORTER);
+        String name = trimName(operator.replaceAll("[^A-Za-z0-9_.-]", "-"), LONGEST_REPORTER);
         return name.isEmpty() ? "operator" : name;
     }
 
     /** The beginning of a name, without dots and dashes at its ends. */
-    private static String trimmed(String name, int longest) {
+    private static String trimName(String name, int longest) {
         String beginning = name.replaceAll("^[_.-]+", "");
         return beginning.substring(0, Math.min(beginning.length(), longest)).replaceAll("[_.-]+$", "");
     }

@@ -36,13 +36,16 @@ public final class NamedItems {
         if (patch instanceof JsonObject object) {
             return resolved(live instanceof JsonObject there ? there : new JsonObject(), object);
         }
-        if (patch instanceof JsonArray list && live instanceof JsonArray there && named(list) && named(there)) {
-            return merged(there, list);
+        if (patch instanceof JsonArray list
+                && live instanceof JsonArray there
+                && hasOnlyNamedItems(list)
+                && hasOnlyNamedItems(there)) {
+            return mergeItems(there, list);
         }
         return patch;
     }
 
-    private static boolean named(JsonArray list) {
+    private static boolean hasOnlyNamedItems(JsonArray list) {
         for (JsonElement item : list) {
             if (!(item instanceof JsonObject object) || !object.has(NAME)) {
                 return false;
@@ -51,7 +54,7 @@ public final class NamedItems {
         return true;
     }
 
-    private static JsonArray merged(JsonArray live, JsonArray patch) {
+    private static JsonArray mergeItems(JsonArray live, JsonArray patch) {
         Map<JsonElement, JsonObject> items = new LinkedHashMap<>();
         live.forEach(item -> items.put(item.getAsJsonObject().get(NAME), item.getAsJsonObject()));
         for (JsonElement item : patch) {

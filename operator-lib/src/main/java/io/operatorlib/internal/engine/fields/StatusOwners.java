@@ -86,7 +86,7 @@ public final class StatusOwners {
     public JsonObject members(JsonObject stored, JsonObject reported) {
         var merged = new JsonObject();
         reported.asMap()
-                .forEach((name, value) -> merged.add(name, at("f:" + name).merged(stored.get(name), value)));
+                .forEach((name, value) -> merged.add(name, at("f:" + name).mergeValue(stored.get(name), value)));
         stored.asMap().forEach((name, value) -> {
             JsonElement left = reported.has(name) ? null : at("f:" + name).unreported(value);
             if (left != null) {
@@ -96,7 +96,7 @@ public final class StatusOwners {
         return merged;
     }
 
-    private JsonElement merged(@Nullable JsonElement stored, JsonElement reported) {
+    private JsonElement mergeValue(@Nullable JsonElement stored, JsonElement reported) {
         boolean defaults = !custom && ours == null && others == null;
         if ((divided() || defaults) && stored instanceof JsonObject was && reported instanceof JsonObject is) {
             return members(was, is);
@@ -127,7 +127,7 @@ public final class StatusOwners {
         if (ours == null || !divided()) {
             return stored;
         }
-        return merged(stored, stored.isJsonArray() ? new JsonArray() : new JsonObject());
+        return mergeValue(stored, stored.isJsonArray() ? new JsonArray() : new JsonObject());
     }
 
     /**

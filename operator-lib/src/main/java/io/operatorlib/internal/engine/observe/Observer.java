@@ -92,7 +92,7 @@ public final class Observer<S, T> {
         return selected(key).map(stored -> {
             JsonObject object = stored.json();
             var children = new ArrayList<Children<?>>();
-            var seen = observed(stored, () -> object, lastOutcome, states, children::add);
+            var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add);
             gaps.all().forEach(seen::unknown);
             more.accept(seen);
             lookUp(seen);
@@ -143,7 +143,7 @@ public final class Observer<S, T> {
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
     public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states) {
-        return observed(resource, resource::json, lastOutcome, states, Observer::decodeAll)
+        return buildObservation(resource, resource::json, lastOutcome, states, Observer::decodeAll)
                 .build();
     }
 
@@ -208,7 +208,7 @@ public final class Observer<S, T> {
         return KindRef.of(controller.kind());
     }
 
-    private Observed.Builder<S, T> observed(
+    private Observed.Builder<S, T> buildObservation(
             StoredObject stored,
             Supplier<JsonObject> object,
             Outcome lastOutcome,

@@ -112,7 +112,7 @@ final class StatusDocument {
             String given = Json.text(condition, TRANSITION);
             condition.addProperty(TRANSITION, since(condition).orElse(given.isEmpty() ? timestamp() : given));
             condition.addProperty(GENERATION, Json.number(generation, condition, GENERATION));
-            condition.addProperty("message", shortened(Json.text(condition, "message")));
+            condition.addProperty("message", shortenMessage(Json.text(condition, "message")));
         }
         reported.put(Json.text(condition, "type"), condition);
     }
@@ -127,7 +127,7 @@ final class StatusDocument {
         }
         json.addProperty(TRANSITION, since(json).orElseGet(this::timestamp));
         json.addProperty("reason", condition.reason());
-        json.addProperty("message", shortened(condition.message()));
+        json.addProperty("message", shortenMessage(condition.message()));
         reported.put(condition.type(), json);
     }
 
@@ -246,7 +246,7 @@ final class StatusDocument {
     }
 
     private static String message(Outcome.Failed failed) {
-        return shortened(failed.step() + ": " + failed.message());
+        return shortenMessage(failed.step() + ": " + failed.message());
     }
 
     /** The generation of the object for which its status was written last; 0 if there is none. */
@@ -301,7 +301,7 @@ final class StatusDocument {
         return List.copyOf(names);
     }
 
-    private static String shortened(String message) {
+    private static String shortenMessage(String message) {
         if (Texts.shortened(message, LONGEST_MESSAGE).length() == message.length()) {
             return message;
         }

@@ -214,7 +214,7 @@ public final class StepRunner<S, T> {
             writer.complete(attempt, object, desired.target(), desired.json(), Optional.empty());
             writer.create(attempt, desired.target(), desired.json());
         } catch (ApiException e) {
-            throw e.alreadyExists() ? taken(attempt, desired, from, e) : served(desired.target(), e);
+            throw e.alreadyExists() ? explainTakenName(attempt, desired, from, e) : served(desired.target(), e);
         }
         return true;
     }
@@ -239,7 +239,7 @@ public final class StepRunner<S, T> {
      * Finds out why a name is taken. This operator may have created the object itself, before a restart or by a request whose
      * reply was lost, and the cache does not show it yet.
      */
-    private RuntimeException taken(
+    private RuntimeException explainTakenName(
             ReconcileAttempt attempt, DesiredObject desired, Snapshot<S, T> from, ApiException e) {
         ObjectRef target = desired.target();
         Optional<StoredObject> cached = caches.holding(target.kind()).stream()

@@ -83,7 +83,7 @@ final class RenewableCredentials {
     }
 
     private synchronized Future<Credentials> load(@Nullable Credentials old) {
-        var task = new FutureTask<>(() -> loaded(old));
+        var task = new FutureTask<>(() -> loadCredentials(old));
         loading = task;
         try {
             background.execute(task);
@@ -93,7 +93,7 @@ final class RenewableCredentials {
         return loading;
     }
 
-    private Credentials loaded(@Nullable Credentials old) throws IOException, InterruptedException {
+    private Credentials loadCredentials(@Nullable Credentials old) throws IOException, InterruptedException {
         try {
             Credentials loaded = source.load();
             current = loaded;

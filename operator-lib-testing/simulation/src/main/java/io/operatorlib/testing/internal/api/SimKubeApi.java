@@ -55,7 +55,7 @@ public final class SimKubeApi implements KubeApi {
         kernel.pass();
         var refused = network.send(process, request, end);
         if (refused.isPresent()) {
-            return logged(request, refused.get());
+            return logResponse(request, refused.get());
         }
         if (request.tooLate(kernel.nanos())) {
             throw new NoReplyException("the request was not sent before its deadline");
@@ -68,9 +68,9 @@ public final class SimKubeApi implements KubeApi {
                         process,
                         request.toString(),
                         /* external= */ false,
-                        () -> logged(request, server.get().send(request)),
+                        () -> logResponse(request, server.get().send(request)),
                         () -> new NoReplyException("the reply was lost"))
-                : logged(request, read(request));
+                : logResponse(request, read(request));
         if (request.method().mutating()) {
             kernel.changed();
             if (events.isPresent()) {
@@ -81,7 +81,9 @@ public final class SimKubeApi implements KubeApi {
             throw new NoReplyException("the reply was lost");
         }
         network.reply(process, end);
-        return network.replacement(request).map(other -> logged(request, other)).orElse(response);
+        return network.replacement(request)
+                .map(other -> logResponse(request, other))
+                .orElse(response);
     }
 
     @Override
@@ -91,7 +93,7 @@ public final class SimKubeApi implements KubeApi {
         var refused = network.send(process, request, kernel.deadlineIn(request.deadline()));
         if (refused.isPresent()) {
             return new Refused(
-                    refused.get().status(), logged(request, refused.get()).text());
+                    refused.get().status(), logResponse(request, refused.get()).text());
         }
         kernel.log("watch " + request, 0);
         var old = network.oldRevision();
@@ -119,7 +121,7 @@ public final class SimKubeApi implements KubeApi {
         return server.get().send(request);
     }
 
-    private ApiResponse logged(ApiRequest request, ApiResponse response) {
+    private ApiResponse logResponse(ApiRequest request, ApiResponse response) {
         var text = response.text();
         kernel.log(response.status() + " " + request, EventLog.digest(text));
         if (request.method().mutating()) {

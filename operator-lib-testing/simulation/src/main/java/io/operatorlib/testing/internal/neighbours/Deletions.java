@@ -86,8 +86,8 @@ public final class Deletions {
         recreate(stage, id, manifest, usual);
         for (String resource :
                 before.stream().map(ObjectId::resource).distinct().toList()) {
-            var then = compared(stage, before, resource);
-            var now = compared(stage, stage.history.children(), resource);
+            var then = listComparedNames(stage, before, resource);
+            var now = listComparedNames(stage, stage.history.children(), resource);
             stage.require(
                     now.size() <= then.size(),
                     () -> "the operator made " + resource + " a second time, beside the orphans: there are " + now
@@ -95,7 +95,7 @@ public final class Deletions {
         }
     }
 
-    private static List<String> compared(Stage stage, List<ObjectId> children, String resource) {
+    private static List<String> listComparedNames(Stage stage, List<ObjectId> children, String resource) {
         return children.stream()
                 .filter(id -> id.resource().equals(resource) && !stage.scenario.ignoresObject(resource, id.name()))
                 .map(ObjectId::name)

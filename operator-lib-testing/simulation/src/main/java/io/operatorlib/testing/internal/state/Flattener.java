@@ -121,7 +121,7 @@ public final class Flattener {
         } else if (element instanceof JsonPrimitive value) {
             String text = value.getAsString();
             if (!simulated) {
-                fields.put(path, masked(path, value));
+                fields.put(path, maskValue(path, value));
             } else if (!isTime(text)) {
                 fields.put(path, new Value('"' + text + '"', text));
             }
@@ -158,7 +158,7 @@ public final class Flattener {
         return items.stream().map(item -> mask.apply(Json.text(item, path))).toList();
     }
 
-    private Value masked(String path, JsonPrimitive value) {
+    private Value maskValue(String path, JsonPrimitive value) {
         String text = value.getAsString();
         if (new Field(id, path).isSecret()) {
             return new Value(Texts.concealed(Texts.withoutTimes(Texts.decoded(text))), text);

@@ -94,14 +94,14 @@ final class BodyParser {
                         + "): unknown conversion"
                 : "no kind \"" + name + "\" is registered for version \"" + apiVersion
                         + "\" in scheme \"pkg/runtime/scheme.go:110\"";
-        throw ApiError.badRequest(handled(name, version, kind) + why);
+        throw ApiError.badRequest(describeMismatch(name, version, kind) + why);
     }
 
     private static String goPackage(ServedKind kind) {
         return kind.group().isEmpty() ? "core" : kind.group().split("\\.", 2)[0];
     }
 
-    private static String handled(String name, String version, ServedKind kind) {
+    private static String describeMismatch(String name, String version, ServedKind kind) {
         return name + " in version \"" + version + "\" cannot be handled as a " + kind.kind() + ": ";
     }
 
@@ -120,7 +120,7 @@ final class BodyParser {
         var warnings = new ArrayList<>(duplicates);
         warnings.addAll(read.complaints());
         if (options.fieldValidation().equals("Strict") && !warnings.isEmpty()) {
-            throw ApiError.badRequest(handled(kind.kind(), kind.version(), kind) + "strict decoding error: "
+            throw ApiError.badRequest(describeMismatch(kind.kind(), kind.version(), kind) + "strict decoding error: "
                     + String.join(", ", warnings));
         }
         return new Body(read.object(), options.fieldValidation().equals("Warn") ? warnings : List.of());

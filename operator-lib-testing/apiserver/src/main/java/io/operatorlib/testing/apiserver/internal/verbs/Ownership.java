@@ -52,7 +52,7 @@ final class Ownership {
         if (writer.operation().equals(Managers.APPLY) || writer.subresource().equals("binding")) {
             return next;
         }
-        JsonArray known = managed(before, next);
+        JsonArray known = readManagedFields(before, next);
         if (removedVersion(kind, known).isPresent()) {
             return withManagers(next, new JsonArray()); // an update succeeds without them
         }
@@ -77,7 +77,7 @@ final class Ownership {
     }
 
     /** A writer may set {@code managedFields} directly; an empty list resets them. */
-    private static JsonArray managed(JsonObject before, JsonObject next) {
+    private static JsonArray readManagedFields(JsonObject before, JsonObject next) {
         JsonElement sent = Meta.of(next).get(MANAGED_FIELDS);
         return sent instanceof JsonArray given ? given : Json.array(Meta.of(before), MANAGED_FIELDS);
     }
@@ -87,11 +87,12 @@ final class Ownership {
         JsonElement from = before.isEmpty() ? EmptyObjects.of(kind) : before;
         FieldSets.Difference all = FieldSets.between(from, next, kind.rules().fields());
         return new FieldSets.Difference(
-                taken(kind, stripped(all.changed()), subresource), taken(kind, stripped(all.removed()), subresource));
+                keepAcceptedFields(kind, dropServerFields(all.changed()), subresource),
+                keepAcceptedFields(kind, dropServerFields(all.removed()), subresource));
     }
 
     /** Drops fields that the main resource, or the status subresource, does not accept from a writer. */
-    private static FieldSet taken(ServedKind kind, FieldSet set, String subresource) {
+    private static FieldSet keepAcceptedFields(ServedKind kind, FieldSet set, String subresource) {
         if (subresource.equals("status")) {
             return set.without("f:spec");
         }
@@ -99,7 +100,7 @@ final class Ownership {
     }
 
     /** Drops fields that the server sets. */
-    private static FieldSet stripped(FieldSet set) {
+    private static FieldSet dropServerFields(FieldSet set) {
         FieldSet stripped = set.without("f:apiVersion").without("f:kind");
         for (String name : List.of(
                 "name",
@@ -142,12 +143,12 @@ final class Ownership {
         Manager self = Manager.of(writer, kind.apiVersion());
         FieldSet last = managers.fields(self);
         String since = managers.time(self);
-        FieldSet claimed = stripped(FieldSets.claimed(configuration, schema));
+        FieldSet claimed = dropServerFields(FieldSets.claimed(configuration, schema));
         JsonObject merged = (JsonObject) ApplyMerge.merged(live, configuration, schema);
         managers.set(self, new Owned(claimed, kind.apiVersion(), identities.now()));
         JsonObject pruned = (JsonObject) ApplyMerge.pruned(merged, last, managers.everything(), schema);
         FieldSets.Difference all = FieldSets.between(live, pruned, schema);
-        var difference = new FieldSets.Difference(stripped(all.changed()), stripped(all.removed()));
+        var difference = new FieldSets.Difference(dropServerFields(all.changed()), dropServerFields(all.removed()));
         if (!force) {
             checkConflicts(managers, self, difference.changed().difference(formerlyApplied(live, writer, schema)));
         }

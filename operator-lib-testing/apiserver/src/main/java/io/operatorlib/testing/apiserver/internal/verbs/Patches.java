@@ -36,23 +36,23 @@ final class Patches {
 
     Reply patch(Call call, ServedKind kind) {
         String type = Options.mediaType(call.request().contentType());
-        boolean known = supported(kind).contains(type);
+        boolean known = listPatchTypes(kind).contains(type);
         if (!ALL.contains(type)) {
             throw ApiError.unknownPatch();
         }
         if (!known) {
-            throw ApiError.unsupportedMediaType(supported(kind));
+            throw ApiError.unsupportedMediaType(listPatchTypes(kind));
         }
         Options options = Options.of(call, "PatchOptions");
         return switch (type) {
-            case BodyParser.MERGE_PATCH -> changed(call, kind, options, merge(object(call)));
+            case BodyParser.MERGE_PATCH -> applyPatch(call, kind, options, merge(object(call)));
             case BodyParser.JSON_PATCH -> {
                 JsonElement patch = BodyParser.patch(call);
-                yield changed(call, kind, options, old -> JsonPatch.apply(old, patch));
+                yield applyPatch(call, kind, options, old -> JsonPatch.apply(old, patch));
             }
             case BodyParser.STRATEGIC_PATCH -> {
                 JsonObject patch = object(call);
-                yield changed(
+                yield applyPatch(
                         call,
                         kind,
                         options,
@@ -62,7 +62,7 @@ final class Patches {
         };
     }
 
-    private static List<String> supported(ServedKind kind) {
+    private static List<String> listPatchTypes(ServedKind kind) {
         var types = new ArrayList<>(List.of(BodyParser.JSON_PATCH, BodyParser.MERGE_PATCH));
         if (!kind.custom()) {
             types.add(BodyParser.STRATEGIC_PATCH);
@@ -83,7 +83,7 @@ final class Patches {
         return old -> MergePatch.apply(old, changes);
     }
 
-    private Reply changed(Call call, ServedKind kind, Options options, UnaryOperator<JsonObject> patch) {
+    private Reply applyPatch(Call call, ServedKind kind, Options options, UnaryOperator<JsonObject> patch) {
         var warnings = new ArrayList<String>();
         Reply reply = writes.change(call, kind, options, Managers.Writer.update(options, call.subresource()), old -> {
             JsonObject patched = patch.apply(old);
@@ -135,7 +135,7 @@ final class Patches {
         boolean there = store.get(Versions.stored(kind), key) != null;
         if (!there && call.subresource().isEmpty()) {
             try {
-                return created(call, kind, configuration, options, writer).warning(body.warnings());
+                return createByApply(call, kind, configuration, options, writer).warning(body.warnings());
             } catch (ApiError e) {
                 // if another client has created the object meanwhile, merge with it
                 if (!e.reason().equals("AlreadyExists")) {
@@ -143,11 +143,16 @@ final class Patches {
                 }
             }
         }
-        return writes.change(call, kind, options, writer, live -> merged(kind, live, configuration, writer, options))
+        return writes.change(
+                        call,
+                        kind,
+                        options,
+                        writer,
+                        live -> mergeConfiguration(kind, live, configuration, writer, options))
                 .warning(body.warnings());
     }
 
-    private JsonObject merged(
+    private JsonObject mergeConfiguration(
             ServedKind kind, JsonObject live, JsonObject configuration, Managers.Writer writer, Options options) {
         Ownership.Applied applied = ownership.apply(kind, live, configuration, writer, options.force());
         JsonObject object = PrunedNulls.removed(kind, applied.object());
@@ -158,7 +163,7 @@ final class Patches {
         return Meta.with(object, "managedFields", applied.managers().isEmpty() ? null : applied.managers());
     }
 
-    private Reply created(
+    private Reply createByApply(
             Call call, ServedKind kind, JsonObject configuration, Options options, Managers.Writer writer) {
         if (!Meta.uid(configuration).isEmpty()) {
             throw ApiError.conflict(
@@ -169,7 +174,7 @@ final class Patches {
         }
         // a version is a precondition only for an object that exists
         JsonObject unversioned = Meta.with(configuration, "resourceVersion", (JsonElement) null);
-        JsonObject object = merged(kind, new JsonObject(), unversioned, writer, options);
+        JsonObject object = mergeConfiguration(kind, new JsonObject(), unversioned, writer, options);
         return writes.create(kind, call.namespace(), object, options, writer);
     }
 }

@@ -89,16 +89,16 @@ public final class Verbs {
         }
         Admission asked = Admission.of(store, webhooks, caller, call, kind);
         if (asked == Admission.NONE) {
-            return admitted(caller, call, kind);
+            return dispatchVerb(caller, call, kind);
         }
-        Reply reply = new Verbs(this, asked).admitted(caller, call, kind);
+        Reply reply = new Verbs(this, asked).dispatchVerb(caller, call, kind);
         return asked.warnings().isEmpty()
                 ? reply
                 : reply.warning(Stream.concat(reply.warnings().stream(), asked.warnings().stream())
                         .toList());
     }
 
-    private Reply admitted(Caller caller, Call call, ServedKind kind) {
+    private Reply dispatchVerb(Caller caller, Call call, ServedKind kind) {
         if (!call.subresource().isEmpty()) {
             return subresource(call, kind);
         }

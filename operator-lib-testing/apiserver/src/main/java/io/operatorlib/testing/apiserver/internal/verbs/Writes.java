@@ -72,7 +72,7 @@ final class Writes {
         boolean generate = Meta.name(placed).isEmpty()
                 && !Json.string(Meta.of(placed), "generateName").isEmpty();
         for (int attempt = 1; ; attempt++) {
-            JsonObject object = begun(kind, generate ? identities.named(placed) : placed);
+            JsonObject object = initializeObject(kind, generate ? identities.named(placed) : placed);
             admit(kind, object);
             admission.check(object, new JsonObject());
             String key = Versions.key(kind, namespace, Meta.name(object));
@@ -99,7 +99,7 @@ final class Writes {
         }
     }
 
-    private JsonObject begun(ServedKind kind, JsonObject sent) {
+    private JsonObject initializeObject(ServedKind kind, JsonObject sent) {
         JsonObject object = kind.rules().begun(identities.begin(kind, sent));
         return strategies.begun(kind, object);
     }

@@ -84,6 +84,9 @@
     <!-- a module of programs that use deprecated names sets it to -deprecation -->
     <lint.deprecation>deprecation</lint.deprecation>
 
+    <!-- public packages that only connect the test modules; tools/site leaves them out, too -->
+    <javadoc.plumbing>*.apiserver.schema:*.apiserver.table:*.cluster.controllers:*.cluster.images:*.cluster.kubelet:*.testing.story</javadoc.plumbing>
+
     <!-- a library sets the name that its jar has on the module path -->
     <module.name/>
 
@@ -560,7 +563,8 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+                  <excludePackageNames>*.internal:*.internal.*:${javadoc.plumbing}</excludePackageNames>
+                  <nodeprecated>true</nodeprecated>
                   <doclint>all,-missing</doclint>
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <notimestamp>true</notimestamp>
@@ -598,6 +602,7 @@
                   <operatorlib.conversion.list>5000</operatorlib.conversion.list>
                   <operatorlib.episodes>200</operatorlib.episodes>
                   <operatorlib.mistakes.real>30</operatorlib.mistakes.real>
+                  <operatorlib.continuous.whole>true</operatorlib.continuous.whole>
                   <operatorlib.recoveries>50</operatorlib.recoveries>
                   <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
                   <operatorlib.postgres.episodes>50</operatorlib.postgres.episodes>

@@ -93,10 +93,15 @@ public record Controller<S, T>(
      * Objects that a resource depends on without owning them.
      *
      * @param relation which resources an object concerns
+     * @hidden
      */
     public record Watched<S, T, C extends KubernetesObject, V>(Selection<C, V> selection, Relation<S, T, V> relation) {}
 
-    /** Which resources an object concerns. */
+    /**
+     * Which resources an object concerns.
+     *
+     * @hidden
+     */
     public sealed interface Relation<S, T, V> {
         /** The object alone tells. */
         record Mapper<S, T, V>(Function<V, Set<ResourceKey>> keys) implements Relation<S, T, V> {}
@@ -111,6 +116,7 @@ public record Controller<S, T>(
      * @param interval from the end of one poll to the beginning of the next. It is computed when a poll ends and at each
      *     reconcile, so that a shorter one takes effect at once
      * @param deadline how long one poll may take
+     * @hidden
      */
     @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
     public record Observation<S, T, F>(
@@ -124,6 +130,7 @@ public record Controller<S, T>(
      *
      * @param family the sealed type of the actions
      * @param deadline how long one action may take
+     * @hidden
      */
     @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
     public record Performance<A extends Act, S, T>(Class<A> family, Duration deadline, Performer<A, S, T> performer) {}

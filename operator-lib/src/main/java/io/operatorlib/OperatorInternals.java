@@ -10,8 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The parts of an operator that the test kit needs to install it in a simulation, and users do not. */
-@InternalApi
+/**
+ * The parts of an operator that the test kit needs to install it in a simulation, and users do not.
+ *
+ * @hidden
+ */
+@InternalApi(stable = false)
 public final class OperatorInternals {
     private final ImmutableOperatorParts parts;
 

@@ -1,7 +1,8 @@
 /**
- * What an operator's author meets: a {@link io.operatorlib.Kind} of resource, what is
- * {@link io.operatorlib.Observed}, a {@link io.operatorlib.Plan} made from it, and the
- * {@link io.operatorlib.Operator} that carries plans out.
+ * Start with {@link io.operatorlib.Kind}, {@link io.operatorlib.Reconciler}, {@link io.operatorlib.Controller} and
+ * {@link io.operatorlib.Operator}. A reconciler turns what is {@link io.operatorlib.Observed} into a
+ * {@link io.operatorlib.Plan}. {@link io.operatorlib.Resources} and {@link io.operatorlib.Pods} build its children, and a
+ * {@link io.operatorlib.Rollout} tells when a workload is ready.
  */
 @NullMarked
 package io.operatorlib;

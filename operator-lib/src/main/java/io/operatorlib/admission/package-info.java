@@ -1,4 +1,8 @@
-/** Admission webhooks: pure functions that set defaults in a custom resource, and validate it, before it is stored. */
+/**
+ * An {@link io.operatorlib.admission.AdmissionWebhook} sets defaults in a custom resource, and validates it, before it is
+ * stored. Its pure functions get an {@link io.operatorlib.admission.AdmissionRequest}; a validation returns a
+ * {@link io.operatorlib.admission.Verdict}.
+ */
 @NullMarked
 package io.operatorlib.admission;
 

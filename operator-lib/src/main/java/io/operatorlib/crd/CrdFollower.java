@@ -33,6 +33,8 @@ import org.slf4j.Logger;
  *
  * <p>An object that another client writes while the CRD is incomplete loses the missing fields; with a
  * {@link Crd#revision}, the operator reports that. Without the permission to read the CRD nothing is followed.
+ *
+ * @hidden
  */
 public final class CrdFollower {
     /** An uninstallation deletes the CRDs first, and the operator itself within this time. */

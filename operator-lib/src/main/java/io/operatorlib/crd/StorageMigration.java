@@ -47,6 +47,8 @@ import org.slf4j.Logger;
  * <p>Objects are written one at a time. Each write is followed by a pause as long as the write took, and at least
  * 5 ms, so a busy server gets fewer requests. If the API server refuses an object, or the write
  * fails five times, the object is named and the run ends without shortening {@code status.storedVersions}.
+ *
+ * @hidden
  */
 public final class StorageMigration {
     /** The annotation is written once per page: often enough that little is repeated, rarely enough to be cheap. */

@@ -8,9 +8,13 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a public type outside the {@code internal} packages that is not meant for users: it is public only because other
- * packages of this project use it. Existing programs that use it keep working; new ones should not.
+ * packages of this project use it. Existing programs that use it keep working; new ones should not. The tag
+ * {@code @hidden} in its comment keeps it out of the Javadoc.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
-public @interface InternalApi {}
+public @interface InternalApi {
+    /** False if any release may change the type. It counts only if no earlier release has had the type without it. */
+    boolean stable() default true;
+}

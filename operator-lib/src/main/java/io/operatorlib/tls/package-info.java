@@ -1,4 +1,7 @@
-/** Certificates for the applications that an operator runs: issuing them, and checking those that users provide. */
+/**
+ * {@link io.operatorlib.tls.Certificate} issues certificates for the applications that an operator runs, and checks those that
+ * users provide.
+ */
 @NullMarked
 package io.operatorlib.tls;
 

@@ -1,5 +1,5 @@
 /**
- * Tracing with OpenTelemetry: one span for each reconcile, with a child span for each step. The package is optional: a
+ * {@link io.operatorlib.tracing.OpenTelemetryTracing} records a span for each reconcile, with a child span for each step. A
  * program that does not use it needs no OpenTelemetry on the class path.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Reads and writes manifests as kubectl does. */
+/** {@link io.operatorlib.yaml.KubeYaml} reads and writes manifests as kubectl does. */
 @NullMarked
 package io.operatorlib.yaml;
 

@@ -60,7 +60,7 @@ final class ApiComparison {
             for (JApiClass type : new JarArchiveComparator(options).compare(archives(oldJars), archives(newJars))) {
                 String name = type.getFullyQualifiedName();
                 String file = name.replace('.', '/');
-                if (!Jars.isPublic(file, before)) {
+                if (!Jars.isPublic(file, before) || isUnstable(before.get(file))) {
                     continue;
                 }
                 List<String> found = listChanges(type, before);
@@ -72,6 +72,14 @@ final class ApiComparison {
             }
         }
         return breaks;
+    }
+
+    /** Only the released type is asked, so a later annotation takes no promise back. */
+    private static boolean isUnstable(ClassNode released) {
+        return released.invisibleAnnotations != null
+                && released.invisibleAnnotations.stream()
+                        .anyMatch(each -> each.desc.endsWith("InternalApi;")
+                                && List.<Object>of("stable", false).equals(each.values));
     }
 
     private static List<JApiCmpArchive> archives(List<Path> jars) {

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The gate can fail: it tells changes that break users' programs from those that do not. */
 class BreakingChangesTest {
+    private static final String UNSTABLE = "@interface InternalApi { boolean stable(); } @InternalApi(stable = false) ";
+
     private record Change(String name, String before, String after) {
         /** Public types are nested, since a source file can have only one of its own. */
         private String source(String types) {
@@ -143,6 +145,10 @@ class BreakingChangesTest {
                         "a class gets a protected abstract method",
                         "abstract class A {}",
                         "abstract class A { protected abstract void a(); }"),
+                change(
+                        "a released type is declared unstable",
+                        "class A { public void a() {} }",
+                        UNSTABLE + "class A {}"),
                 change("a type is gone", "class A {}", ""),
                 change("a type gets a parameter", "class A {}", "class A<T> {}"),
                 change("a type parameter gets a bound", "class A<T> {}", "class A<T extends Number> {}"),
@@ -247,6 +253,10 @@ class BreakingChangesTest {
                         "a final class becomes a record",
                         "final class A { public A(int a) {} public int a() { return 0; } }",
                         "record A(int a) {}"),
+                change(
+                        "an unstable type changes",
+                        UNSTABLE + "class A { public void a() {} }",
+                        UNSTABLE + "class A {}"),
                 change("an enum gets a constant", "enum A { A }", "enum A { A, B }"),
                 change(
                         "an annotation gets a default and an element",

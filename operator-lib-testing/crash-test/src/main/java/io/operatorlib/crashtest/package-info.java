@@ -1,4 +1,4 @@
-/** Fault injection from JUnit, for any operator that runs in the test's JVM. */
+/** {@link io.operatorlib.crashtest.CrashTests} injects faults from JUnit, into any operator that runs in the test's JVM. */
 @NullMarked
 package io.operatorlib.crashtest;
 

@@ -5,6 +5,8 @@ import io.operatorlib.internal.InternalApi;
 /**
  * Two crash points in one run, the second while the operator still repairs the effects of the first. The number of the
  * second one is counted in that run, and the run may end before it.
+ *
+ * @hidden
  */
 @InternalApi
 @SuppressWarnings("deprecation") // programs can use the earlier name of an injection point

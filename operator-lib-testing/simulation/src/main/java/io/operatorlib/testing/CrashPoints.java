@@ -10,11 +10,14 @@ import java.util.List;
  * it, and without a reply to it. An effect is a write to the API server or a call that changes an external system. Every
  * second crash is followed by a delay before the restart.
  *
- * <p>Assign the result to a {@link FaultReport}; that causes no deprecation warning:
+ * <p>Tests of an operator call {@code Chaos.crashPoints}, which also compares the final states. This class runs a scripted
+ * {@link Scenario}. Assign the result to a {@link FaultReport}; that causes no deprecation warning:
  *
  * <pre>{@code
  * FaultReport report = CrashPoints.of("greeting", 1, scenario).orThrow();
  * }</pre>
+ *
+ * @hidden
  */
 public final class CrashPoints {
     /** The delay of a restart: longer than the back-offs and timeouts that are expected to end in it. */

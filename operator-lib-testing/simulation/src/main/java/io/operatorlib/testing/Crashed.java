@@ -5,6 +5,8 @@ import io.operatorlib.internal.InternalApi;
 /**
  * Ends the threads of a simulated program that has crashed: each of its simulated calls throws it. Programs must not catch
  * it.
+ *
+ * @hidden
  */
 @InternalApi
 public final class Crashed extends Error {

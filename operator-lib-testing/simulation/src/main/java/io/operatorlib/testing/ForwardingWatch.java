@@ -3,7 +3,11 @@ package io.operatorlib.testing;
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.spi.ApiWatch;
 
-/** A watch that wraps another one. A subclass decides what comes next. */
+/**
+ * A watch that wraps another one. A subclass decides what comes next.
+ *
+ * @hidden
+ */
 @InternalApi
 public abstract class ForwardingWatch implements ApiWatch {
     /** The wrapped watch. */

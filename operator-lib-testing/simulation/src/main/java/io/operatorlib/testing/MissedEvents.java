@@ -14,6 +14,8 @@ import java.util.function.IntFunction;
  * <p><b>Guarantees.</b> Nothing happens that Kubernetes rules out. A delayed watch delivers later. A watch that drops an
  * event ends with code 410. Old state is returned only to requests that accept any state: lists and reads with resource
  * version {@code 0}, watches without one, and watches that continue from there.
+ *
+ * @hidden
  */
 public final class MissedEvents {
     /** Events between a missed one and a restart soon after it: the operator has just begun to react. */

@@ -4,6 +4,8 @@ package io.operatorlib.testing;
  * A scenario that is run many times, each time with another fault: it builds everything in the given simulation, lets users
  * and the operator act, and throws if the result is wrong. Several runs can be in progress at once, so they must not share
  * state.
+ *
+ * @hidden
  */
 @FunctionalInterface
 public interface Scenario {

@@ -248,7 +248,11 @@ public final class Sim implements AutoCloseable {
         return effects.done();
     }
 
-    /** Calls an observer after each change that the operator made in an external system, in the thread that made it. */
+    /**
+     * Calls an observer after each change that the operator made in an external system, in the thread that made it.
+     *
+     * @hidden
+     */
     public void observeActs(Consumer<String> observer) {
         effects.observeExternal(observer);
     }

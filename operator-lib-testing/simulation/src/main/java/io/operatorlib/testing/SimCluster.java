@@ -21,6 +21,7 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.RoleUse;
@@ -89,7 +90,7 @@ public final class SimCluster {
         this.reader = server.as(Caller.ADMIN);
         this.user = sim.client(server.as(SimCallers.USER));
         this.roleUse = server.roleUse(operator);
-        server.observeWrites(request -> {
+        ApiServerInternals.observeWrites(server, request -> {
             if (isByOperator(request)) {
                 mutations.add(request);
             }
@@ -267,7 +268,11 @@ public final class SimCluster {
         return new TreeMap<>(made);
     }
 
-    /** How many objects of each resource the user has deleted so far. */
+    /**
+     * How many objects of each resource the user has deleted so far.
+     *
+     * @hidden
+     */
     public Map<String, Integer> takenAway() {
         return new TreeMap<>(takenAway);
     }

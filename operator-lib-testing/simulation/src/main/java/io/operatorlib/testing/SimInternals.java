@@ -14,7 +14,11 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** The parts of a simulation that the other packages of the test tools need, and users do not. */
+/**
+ * The parts of a simulation that the other packages of the test tools need, and users do not.
+ *
+ * @hidden
+ */
 @InternalApi
 public final class SimInternals {
     /** How long a test waits until the API server serves the kind of an object. */

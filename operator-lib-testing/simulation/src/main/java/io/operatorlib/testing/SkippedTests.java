@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @RegisterExtension
  * static final SkippedTests SKIPPED = new SkippedTests();
  * }</pre>
+ * @hidden
  */
 public final class SkippedTests implements BeforeAllCallback {
     private final String label;

@@ -1,6 +1,6 @@
 /**
- * Deterministic simulation: an operator, an API server and everything around them run in one process, in virtual time, in an
- * order that a seed decides. {@link io.operatorlib.testing.chaos} builds on it.
+ * {@link io.operatorlib.testing.Sim} and {@link io.operatorlib.testing.SimCluster} run an operator and an API server in virtual
+ * time, in an order that a seed decides. To inject faults, use {@link io.operatorlib.testing.chaos}.
  */
 @NullMarked
 package io.operatorlib.testing;

@@ -1,4 +1,4 @@
-/** Runs an operator in a Spring Boot application. */
+/** {@link io.operatorlib.spring.OperatorApplication} and the auto-configuration run an operator in a Spring Boot application. */
 @NullMarked
 package io.operatorlib.spring;
 

@@ -43,7 +43,7 @@ public final class ApiServer {
     final Kinds kinds;
     private final Rbac rbac;
     final Verbs verbs;
-    private final RequestLog log = new RequestLog();
+    final RequestLog log = new RequestLog();
     private final InProcessWebhooks webhooks = new InProcessWebhooks();
     private final Map<String, Subresource> subresources = new ConcurrentHashMap<>();
     private volatile @Nullable PodConnections connections;
@@ -303,11 +303,6 @@ public final class ApiServer {
      */
     public void observe(Consumer<LoggedRequest> observer) {
         log.observe(observer);
-    }
-
-    /** Like {@link #observe}, for the requests that may change something: no reads, and no dry runs. */
-    public void observeWrites(Consumer<LoggedRequest> observer) {
-        log.observeWrites(observer);
     }
 
     /** Starts to record which permissions a caller uses. */

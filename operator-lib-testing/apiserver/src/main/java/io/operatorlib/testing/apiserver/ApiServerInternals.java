@@ -7,11 +7,21 @@ import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import java.util.List;
+import java.util.function.Consumer;
 
-/** Access to a server's storage past validation and conversion, for upgrade tests. No request may run at the same time. */
-@InternalApi
+/**
+ * What the test kit needs of a server, and users do not. No request may run while the storage is accessed.
+ *
+ * @hidden
+ */
+@InternalApi(stable = false)
 public final class ApiServerInternals {
     private ApiServerInternals() {}
+
+    /** Like {@link ApiServer#observe}, for the requests that may change something: no reads, and no dry runs. */
+    public static void observeWrites(ApiServer server, Consumer<LoggedRequest> observer) {
+        server.log.observeWrites(observer);
+    }
 
     /** Sets whether the UID of a new object follows from its kind, its name, and the number of its predecessors. */
     public static void deriveUids(ApiServer server, boolean derive) {

@@ -1,6 +1,6 @@
 /**
- * An API server inside the JVM: one revisioned store with the verbs, patches, watches and rules of a Kubernetes API
- * server. What it does not support it refuses with an error that names it.
+ * {@link io.operatorlib.testing.apiserver.ApiServer} is a Kubernetes API server inside the JVM. What it does not support it
+ * refuses with an error that names it.
  */
 @NullMarked
 package io.operatorlib.testing.apiserver;

@@ -1,6 +1,6 @@
 /**
- * Faults between a program and a Kubernetes API server that both are real: a proxy that stands between them, knows what
- * each request asks for, and does to it what a rule says.
+ * {@link io.operatorlib.testing.apiproxy.ApiProxy} injects faults between a real program and a real API server.
+ * {@link io.operatorlib.testing.apiproxy.ApiFaultKind} lists typical ones.
  */
 @NullMarked
 package io.operatorlib.testing.apiproxy;

@@ -1,6 +1,6 @@
 /**
- * The local cluster: a Kubernetes cluster of one node in one program, without containers. An API server, the
- * controllers that a cluster has by itself, and a kubelet that runs pods as processes.
+ * {@link io.operatorlib.testing.cluster.WithLocalCluster} gives a test a {@link io.operatorlib.testing.cluster.LocalCluster}:
+ * one node that runs pods as processes. {@link io.operatorlib.testing.cluster.SimulatedWorkloads} adds pods to a simulation.
  */
 @NullMarked
 package io.operatorlib.testing.cluster;

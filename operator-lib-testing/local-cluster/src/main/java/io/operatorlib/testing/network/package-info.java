@@ -1,4 +1,4 @@
-/** Network faults between real processes: a TCP proxy that cuts, delays and breaks connections. */
+/** {@link io.operatorlib.testing.network.TcpProxy} cuts, delays and breaks connections between real processes. */
 @NullMarked
 package io.operatorlib.testing.network;
 

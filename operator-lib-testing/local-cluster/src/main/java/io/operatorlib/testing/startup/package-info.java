@@ -1,4 +1,4 @@
-/** Prepares an operator's jars for a fast start, with a training run against the API server for tests. */
+/** {@link io.operatorlib.testing.startup.ClassArchive} prepares an operator's jars for a fast start, with a training run. */
 @NullMarked
 package io.operatorlib.testing.startup;
 

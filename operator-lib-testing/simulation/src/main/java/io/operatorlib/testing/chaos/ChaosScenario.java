@@ -500,8 +500,12 @@ public final class ChaosScenario<W> {
         return all;
     }
 
-    /** What upgrade tests need of a scenario, and users do not. */
-    @InternalApi
+    /**
+     * What upgrade tests need of a scenario, and users do not.
+     *
+     * @hidden
+     */
+    @InternalApi(stable = false)
     public static final class Internals {
         private Internals() {}
 

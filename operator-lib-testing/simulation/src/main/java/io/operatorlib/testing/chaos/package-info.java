@@ -1,6 +1,7 @@
 /**
- * Chaos tests: run an operator in a simulation with injected faults, and check that it always reaches the expected state.
- * Start with {@link io.operatorlib.testing.chaos.ChaosTest}.
+ * A {@link io.operatorlib.testing.chaos.ChaosTest} describes an operator in a
+ * {@link io.operatorlib.testing.chaos.ChaosScenario}, and lets {@link io.operatorlib.testing.chaos.Chaos} run it with injected
+ * faults. {@link io.operatorlib.testing.chaos.Fault} adds your own.
  */
 @NullMarked
 package io.operatorlib.testing.chaos;

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param head the text before the first command of the file
  * @param steps the commands in order; each can depend on earlier ones
+ * @hidden
  */
 public record KubectlSession(String head, List<Step> steps) {
     /** The version of kubectl that printed the recorded output. Other versions format it differently. */

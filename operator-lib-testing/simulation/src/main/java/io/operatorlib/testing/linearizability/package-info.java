@@ -1,6 +1,6 @@
 /**
- * A checker for linearizability: tests whether the answers that clients of a store got can be explained by a store that
- * carries out one operation at a time.
+ * {@link io.operatorlib.testing.linearizability.Linearizability} tests whether a store that carries out one operation at a time
+ * can explain the answers in a {@link io.operatorlib.testing.linearizability.History}.
  */
 @NullMarked
 package io.operatorlib.testing.linearizability;

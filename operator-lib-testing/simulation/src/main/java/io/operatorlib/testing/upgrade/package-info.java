@@ -1,4 +1,6 @@
-/** Tests of what a new release of an operator does to the objects of an earlier one. */
+/**
+ * {@link io.operatorlib.testing.upgrade.Upgrades} tests what a new release of an operator does to the objects of an earlier one.
+ */
 @NullMarked
 package io.operatorlib.testing.upgrade;
 

@@ -1,4 +1,4 @@
-/** Tests the operator of a Spring Boot application in a simulated cluster. */
+/** {@link io.operatorlib.spring.test.OperatorTest} tests the operator of a Spring Boot application in a simulated cluster. */
 @NullMarked
 package io.operatorlib.spring.test;
 

@@ -15,6 +15,8 @@ import java.util.Set;
 /**
  * The certificate authority of one API server. It signs the server's certificate and those of clients. Its key never
  * leaves the process.
+ *
+ * @hidden
  */
 public final class CertificateAuthority {
 

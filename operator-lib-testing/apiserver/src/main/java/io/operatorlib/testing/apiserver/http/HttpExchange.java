@@ -6,7 +6,11 @@ import java.io.OutputStream;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
-/** A request and its reply. For one thread. */
+/**
+ * A request and its reply. For one thread.
+ *
+ * @hidden
+ */
 public interface HttpExchange {
     HttpRequest request();
 

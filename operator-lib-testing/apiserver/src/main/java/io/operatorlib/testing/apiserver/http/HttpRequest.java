@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param repeated every value of each query parameter
  * @param headers the headers, names in lower case, several equal names joined by commas
  * @param body the whole body
+ * @hidden
  */
 public record HttpRequest(
         String method,

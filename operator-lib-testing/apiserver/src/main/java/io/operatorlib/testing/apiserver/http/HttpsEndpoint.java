@@ -10,6 +10,8 @@ import java.util.function.Consumer;
  * kubeconfigs.
  *
  * <p>Closing it closes all connections.
+ *
+ * @hidden
  */
 public final class HttpsEndpoint implements AutoCloseable {
     /** The path of the token in every pod. */

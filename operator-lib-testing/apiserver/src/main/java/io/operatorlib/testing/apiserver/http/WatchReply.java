@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The transport of watch events: most clients read an endless reply, some use a WebSocket with one message per event.
  * For one thread.
+ *
+ * @hidden
  */
 public interface WatchReply {
     /** Starts the reply in the form that the client asks for. */

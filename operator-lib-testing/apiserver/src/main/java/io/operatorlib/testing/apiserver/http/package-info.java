@@ -1,6 +1,6 @@
 /**
- * HTTPS access to the in-memory API server for {@code kubectl}, client-java and any other Kubernetes client: TLS,
- * certificates, tokens, discovery, OpenAPI and kubeconfigs.
+ * {@link io.operatorlib.testing.apiserver.http.ApiServerHttps} serves the in-memory API server to kubectl and any other
+ * Kubernetes client.
  */
 @NullMarked
 package io.operatorlib.testing.apiserver.http;

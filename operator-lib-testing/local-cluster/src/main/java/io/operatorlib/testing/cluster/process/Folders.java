@@ -10,7 +10,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes folders. */
+/**
+ * Deletes folders.
+ *
+ * @hidden
+ */
 public final class Folders {
     private Folders() {}
 

@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Serves {@code pods/log} from the files of a {@link ProcessRuntime}. */
+/**
+ * Serves {@code pods/log} from the files of a {@link ProcessRuntime}.
+ *
+ * @hidden
+ */
 public final class PodLogs implements Subresource {
     private final ProcessRuntime runtime;
     private final Scheduler scheduler;

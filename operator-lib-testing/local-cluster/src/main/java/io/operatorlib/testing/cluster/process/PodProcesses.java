@@ -9,7 +9,11 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 
-/** Connects clients to the pods of a {@link ProcessRuntime}. */
+/**
+ * Connects clients to the pods of a {@link ProcessRuntime}.
+ *
+ * @hidden
+ */
 public final class PodProcesses implements PodConnections {
     /** Pods have addresses of this machine: one that does not answer at once does not listen. */
     private static final Duration LONGEST_CONNECT = Duration.ofSeconds(5);

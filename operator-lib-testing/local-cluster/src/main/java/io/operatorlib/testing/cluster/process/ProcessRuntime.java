@@ -51,6 +51,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>See {@link PodNetwork} for programs that listen on all addresses. CPU and memory limits are not enforced. Without
  * root every container runs as this program's own user, whatever its pod asks for.
+ *
+ * @hidden
  */
 public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     /** As much of a termination message as a kubelet reads. */

@@ -1,6 +1,6 @@
 /**
- * Containers as processes: each in mount and PID namespaces of its own, on the machine's own programs, without images,
- * without a daemon.
+ * An {@link io.operatorlib.testing.cluster.process.ImageCatalog} has a {@link io.operatorlib.testing.cluster.process.LocalImage}
+ * for each container image: the machine's programs that the local cluster runs in its place.
  */
 @NullMarked
 package io.operatorlib.testing.cluster.process;

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.internal.state.Field;
 import io.operatorlib.testing.internal.state.ObjectId;
@@ -55,7 +56,7 @@ public final class SettingsHistory {
     public SettingsHistory(SimCluster cluster, Predicate<Field> excluded) {
         this.cluster = cluster;
         this.excluded = excluded;
-        cluster.server().observeWrites(this::observe);
+        ApiServerInternals.observeWrites(cluster.server(), this::observe);
     }
 
     private static ObjectId id(String resource, String namespace, String name) {

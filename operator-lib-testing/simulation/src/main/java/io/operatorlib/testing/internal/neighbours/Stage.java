@@ -6,6 +6,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
@@ -71,7 +72,7 @@ public final class Stage {
         SimInternals.filterReads(cluster, Marks::removedFrom);
         history.listen(new WriteChecks(sim, history, this::violated)::check);
         history.listen(this::record);
-        cluster.server().observeWrites(this::countRefusal);
+        ApiServerInternals.observeWrites(cluster.server(), this::countRefusal);
         sim.always(
                 Invariants.GOOD_NEIGHBOUR,
                 () -> violation.ifPresent(text -> {

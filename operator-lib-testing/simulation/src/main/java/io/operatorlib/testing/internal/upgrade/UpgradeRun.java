@@ -138,7 +138,7 @@ public final class UpgradeRun {
         var crds = new CrdUpgrades(cluster, state);
         load(record);
         var changes = new ArrayList<JsonObject>();
-        cluster.server().observeWrites(request -> {
+        ApiServerInternals.observeWrites(cluster.server(), request -> {
             if (request.changed()) {
                 state.changedBy(request).forEach(changes::add);
             }

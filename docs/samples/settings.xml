@@ -4,6 +4,11 @@
   <profiles>
     <profile>
       <id>machine</id>
+      <!-- the samples and the tutorial's generated project use no deprecated API -->
+      <properties>
+        <maven.compiler.showDeprecation>true</maven.compiler.showDeprecation>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <repositories>
         <repository>
           <id>machine</id>

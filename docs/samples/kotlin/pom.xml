@@ -72,6 +72,9 @@
         </executions>
         <configuration>
           <jvmTarget>17</jvmTarget>
+          <args>
+            <arg>-Xwarning-level=DEPRECATION:error</arg>
+          </args>
         </configuration>
       </plugin>
       <plugin>

@@ -19,7 +19,7 @@ class WebsiteReconcilerTest {
         var plan = WebsiteOperator.reconcile(seen);
 
         assertEquals(3, plan.steps().size());
-        assertEquals("Starting", plan.conditions().get(0).reason());
+        assertEquals("RollingOut", plan.conditions().get(0).reason());
     }
 }
 // endregion

@@ -19,7 +19,7 @@ public final class ${kind}Operator {
     record ${kind}Spec(@MinLength(1) String title, String page) {}
 
     /** The observed state, which the operator reports. */
-    record ${kind}Status(int ready) {}
+    record ${kind}Status(boolean ready) {}
 
     static final Kind<${kind}Spec, ${kind}Status> KIND =
             Kind.of("${apiGroup}", "v1", "${kind}", ${kind}Spec.class, ${kind}Status.class);
@@ -28,11 +28,11 @@ public final class ${kind}Operator {
     static Plan<${kind}Status> reconcile(Observed<${kind}Spec, ${kind}Status> seen) {
         var html = "<h1>" + seen.spec().title() + "</h1>\n<p>" + seen.spec().page() + "</p>\n";
         var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", html));
-        var ready = seen.owned(V1ConfigMap.class).size();
+        var ready = seen.owned(V1ConfigMap.class).size() == 1;
         return Plan.of(new ${kind}Status(ready))
                 .apply(page) // add further children here
                 .together()
-                .condition(Condition.ready(ready == 1, "PageWritten", "the page is in a ConfigMap"));
+                .condition(Condition.ready(ready, "PageWritten", "the page is in a ConfigMap"));
     }
 
     static Operator operator() {

@@ -28,7 +28,6 @@ public final class CacheOperator {
 
     private CacheOperator() {}
 
-    // region immutables-reconciler
     static Plan<CacheStatus> reconcile(Observed<CacheSpec, CacheStatus> seen) {
         int ready = readyServers(seen);
         CacheStatus status = ImmutableCacheStatus.builder().ready(ready).build();
@@ -36,7 +35,6 @@ public final class CacheOperator {
                 .apply(deployment(seen))
                 .condition(Condition.ready(ready > 0, ready > 0 ? "Serving" : "Starting", "ready: " + ready));
     }
-    // endregion
 
     private static int readyServers(Observed<CacheSpec, CacheStatus> seen) {
         return seen.owned(V1Deployment.class).stream()

@@ -1,4 +1,3 @@
-// region http-dns
 package com.example.site;
 
 import java.io.IOException;
@@ -54,4 +53,3 @@ final class HttpDns implements Dns {
         return Optional.of(reply.body());
     }
 }
-// endregion

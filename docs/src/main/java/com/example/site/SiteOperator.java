@@ -1,4 +1,3 @@
-// region site-operator
 package com.example.site;
 
 import com.example.site.Dns.DnsChange;
@@ -221,4 +220,3 @@ public final class SiteOperator {
     }
     // endregion
 }
-// endregion

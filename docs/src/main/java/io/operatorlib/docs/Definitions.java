@@ -82,12 +82,10 @@ final class Definitions {
     }
     // endregion
 
-    // region two-versions
     static final Crd BOTH = DEFINITION
             .revision(5)
             .spoke(CrdVersion.of(OLD_SHOP).preservingUnknown())
             .convertedBy(ConversionWebhook.service("shops", "shop-operator", 443, "/convert"));
-    // endregion
 
     // region deprecate
     static final Crd DEPRECATED = DEFINITION

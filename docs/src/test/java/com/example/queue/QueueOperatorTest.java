@@ -33,9 +33,7 @@ class QueueOperatorTest {
     void aQueueGetsItsDefaultsAndInASelectedNamespaceItsToken() {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
-            // region simulated
             cluster.server().admission(QueueOperator.ADMISSION);
-            // endregion
             var operator = QueueOperator.forOneTeam(
                     QueueOperator.withSlowRetries(QueueOperator.withAdmission(QueueOperator.operator(() -> "t"))));
             cluster.operator(ports -> operator.start(ports.environment()));

@@ -130,14 +130,12 @@ public final class FencingProxy implements AutoCloseable {
     private void forward(SocketChannel from, SocketChannel to, BooleanSupplier mine) {
         var piece = ByteBuffer.allocate(PIECE);
         try {
-            // region gate
             while (from.read(piece.clear()) >= 0 && condition == mine && mine.getAsBoolean()) {
                 piece.flip();
                 while (piece.hasRemaining()) {
                     to.write(piece);
                 }
             }
-            // endregion
         } catch (IOException e) {
             LOG.trace("a connection ended problem={}", e.toString());
         } finally {

@@ -28,9 +28,7 @@ class FencingProxyTest {
         echo = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         scheduler.fork("echo", this::accept);
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        // region gate
         proxy = FencingProxy.listen(any, echo.getLocalSocketAddress(), scheduler);
-        // endregion
     }
 
     @AfterEach
@@ -90,9 +88,7 @@ class FencingProxyTest {
     @Test
     void bytesPassBothWaysWhileTheConditionHoldsAndNoneAfterwards() throws IOException {
         var leads = new AtomicBoolean(true);
-        // region admit
         proxy.forwardWhile(leads::get);
-        // endregion
         try (var client = connect()) {
             assertThat(asked(client)).isEqualTo('x');
             leads.set(false);

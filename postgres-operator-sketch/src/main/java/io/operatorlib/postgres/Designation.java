@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-// region designation
 /**
  * The operator's decision on a cluster, which its instances carry out: which instance is the primary, and with which
  * settings. It is stored in a ConfigMap, so that instances can read it while the operator is away.
@@ -36,7 +35,6 @@ public record Designation(
         List<String> synchronous,
         Map<String, String> parameters,
         String restart) {
-    // endregion
     public Designation {
         members = List.copyOf(members);
         synchronous = List.copyOf(synchronous);

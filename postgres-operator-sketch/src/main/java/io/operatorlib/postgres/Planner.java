@@ -121,7 +121,6 @@ final class Planner {
 
     // ---- choosing a primary ----
 
-    // region lost
     /** Why the primary is gone or cannot come back; empty while it may still serve. */
     private String whyLost(String primary) {
         var pod = pods.get(primary);
@@ -135,9 +134,7 @@ final class Planner {
         }
         return state.fit() ? "" : primary + ": " + state.problem();
     }
-    // endregion
 
-    // region eligible
     private List<InstanceState> eligible() {
         return states.values().stream()
                 .filter(state -> state.replica() && state.leaseFree() && hasClusterData(state))
@@ -145,7 +142,6 @@ final class Planner {
                 .sorted(Comparator.comparing(InstanceState::data, BY_PROGRESS.reversed()))
                 .toList();
     }
-    // endregion
 
     private Decision choosePrimary(String why) {
         var candidates = eligible();
@@ -164,13 +160,11 @@ final class Planner {
                     Reason.STANDBY_SILENT,
                     why + "; " + String.join(", ", unheard) + " may have commits that no other replica has: " + REMEDY);
         }
-        // region had
         if (spec.isSynchronous() && BY_PROGRESS.compare(best.data(), designation.had()) < 0) {
             return blocked(
                     Reason.STANDBY_SILENT,
                     why + "; no replica has all the data that it had when it became the primary: " + REMEDY);
         }
-        // endregion
         if (states.values().stream().anyMatch(state -> worthWaitingFor(state, best))) {
             return hold(Reason.PRIMARY_LOST, why + "; waiting until another replica finds the Lease free");
         }

@@ -57,7 +57,6 @@ public final class PostgresOperator {
                 .run(args);
     }
 
-    // region controller
     static Controller<ClusterSpec, PostgresStatus> controller(Asking instances) {
         return Controller.of(PostgresCluster.WHOLE)
                 .owns(V1Pod.class)
@@ -71,7 +70,6 @@ public final class PostgresOperator {
                 .gauges(PostgresOperator::measures)
                 .reconcile(new PostgresReconciler());
     }
-    // endregion
 
     private static Instances observe(Asking instances, Observed<ClusterSpec, PostgresStatus> seen)
             throws InterruptedException {

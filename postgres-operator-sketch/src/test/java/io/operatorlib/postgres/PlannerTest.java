@@ -34,7 +34,6 @@ class PlannerTest {
         assertThat(cluster.updated().system()).isEqualTo(ClusterFixture.SYSTEM);
     }
 
-    // region successor
     @Test
     void aPrimaryIsReplacedOnlyWhenTheLeaseIsFree() {
         cluster.withoutPod("db-1");
@@ -43,7 +42,6 @@ class PlannerTest {
         assertThat(cluster.updated().primary()).isIn("db-2", "db-3");
         assertThat(cluster.updated().epoch()).isEqualTo(2);
     }
-    // endregion
 
     @Test
     void aPrimaryThatDoesNotAnswerButRenewsItsLeaseStays() {

@@ -13,7 +13,6 @@ class PodTemplateTest {
         return new PodTemplate(null, 15, Map.of("memory", memory), Map.of(), labels);
     }
 
-    // region template
     @Test
     void resourcesAreComparedByWhatTheyMean() {
         var had = template("1024Mi", Map.of());
@@ -21,7 +20,6 @@ class PodTemplateTest {
         assertThat(had.changeTo(template("2Gi", Map.of()))).isEqualTo(Change.POD);
         assertThat(had.differences(template("2Gi", Map.of()))).contains("1024Mi", "2Gi");
     }
-    // endregion
 
     @Test
     void labelsChangeInPlaceAndFormerOnesAreRemoved() {

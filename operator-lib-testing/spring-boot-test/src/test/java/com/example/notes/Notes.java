@@ -35,7 +35,6 @@ class Notes {
                         .apply(new V1ConfigMap().metadata(seen.childMeta("text"))));
     }
 
-    // region beans
     @Bean
     ControllerOptions noteOptions() {
         return ControllerOptions.of(NOTE).retryDelays(Duration.ofSeconds(1), Duration.ofMinutes(5));
@@ -52,5 +51,4 @@ class Notes {
     ConversionServer webhookServer() {
         return ConversionServer.behindService("notes");
     }
-    // endregion
 }

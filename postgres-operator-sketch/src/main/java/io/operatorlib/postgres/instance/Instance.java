@@ -195,11 +195,9 @@ public final class Instance implements Agent {
         if (designation != null && term != null && term.leads() && eligible()) {
             lead(designation, term);
         } else if (writable() || ending) {
-            // region leave
             server.admitWhile(Server.SHUT);
             server.stop(latch.held().map(Leadership::leads).orElse(true));
             latch.release();
-            // endregion
         } else if (designation != null && (term == null || !fit)) {
             follow(designation);
         }

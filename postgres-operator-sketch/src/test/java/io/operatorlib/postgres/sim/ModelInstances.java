@@ -111,14 +111,12 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
         var running = new Running();
         var data = start.folders().apply("/var/lib/postgresql");
         var account = Caller.serviceAccount(me.namespace(), me.cluster() + "-instance");
-        // region part-of-the-operator
         running.life = sim.part(
                 me.name() + "-" + ++started,
                 () -> cluster.server().as(account),
                 ports -> run(running, me, ports, data),
                 this::counts,
                 () -> start.ended().accept(running.done ? 0 : Exit.SIGKILL));
-        // endregion
         byAddress.put(start.sandbox().address(), running);
         return running;
     }

@@ -18,7 +18,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 
-// region spring-boot-test
 @SpringBootTest
 class PagesApplicationTest {
     @TestConfiguration
@@ -42,9 +41,7 @@ class PagesApplicationTest {
             Thread.sleep(10);
         }
         var created = api.send(ApiRequest.of(Method.POST, "/apis/example.com/v1/namespaces/default/pages")
-                .withBody(
-                        "application/json",
-                        """
+                .withBody("application/json", """
                         {"apiVersion": "example.com/v1", "kind": "Page",
                          "metadata": {"name": "home"}, "spec": {"text": "hello"}}"""));
         assertThat(created.ok()).isTrue();
@@ -55,4 +52,3 @@ class PagesApplicationTest {
         }
     }
 }
-// endregion

@@ -12,7 +12,6 @@ import io.kubernetes.client.openapi.models.V1NamespaceList;
 import io.kubernetes.client.util.generic.GenericKubernetesApi;
 
 /** Labels each namespace with the number of its ConfigMaps: a reconciler as client-java-extended has them. */
-// region existing-reconciler
 final class CountingReconciler implements Reconciler {
     private final Lister<V1Namespace> namespaces;
     private final Lister<V1ConfigMap> maps;
@@ -43,4 +42,3 @@ final class CountingReconciler implements Reconciler {
         return new Result(false);
     }
 }
-// endregion

@@ -46,9 +46,7 @@ class CandidateTest {
                 while (true) {
                     if (fit != told) {
                         told = fit;
-                        // region reconsider
                         elector.recheckEligibility();
-                        // endregion
                     }
                     status = elector.status();
                     scheduler.sleep(LOOK);

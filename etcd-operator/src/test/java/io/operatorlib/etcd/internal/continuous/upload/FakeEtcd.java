@@ -1,0 +1,134 @@
+package io.operatorlib.etcd.internal.continuous.upload;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KeyValue;
+import io.operatorlib.etcd.internal.continuous.log.LogEntry;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A cluster in memory, whose state and faults a test sets. */
+final class FakeEtcd implements Source {
+    String clusterId = "a1";
+    long revision = 1;
+    long compacted;
+    String users = "off";
+    boolean alarm;
+    boolean down;
+    boolean watchIsSilent;
+
+    /** The watch delivers half a revision as a fragment, and the cluster goes down. */
+    boolean breaksInFragment;
+
+    List<Source.Voter> voters = List.of(
+            new Source.Voter(1, true, true), new Source.Voter(2, true, false), new Source.Voter(3, true, false));
+    Runnable whileHashing = () -> {};
+    int openWatches;
+    int leaseQuestions;
+    final List<Long> hashed = new ArrayList<>();
+    final NavigableMap<Long, List<Event>> history = new TreeMap<>();
+    private final InstantSource clock;
+
+    FakeEtcd(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    void write() {
+        write(1, 0);
+    }
+
+    void write(int keys, long lease) {
+        revision++;
+        history.put(
+                revision,
+                IntStream.range(0, keys)
+                        .mapToObj(key -> Event.newBuilder()
+                                .setKv(KeyValue.newBuilder()
+                                        .setKey(ByteString.copyFromUtf8("key" + key))
+                                        .setModRevision(revision)
+                                        .setLease(lease))
+                                .build())
+                        .toList());
+    }
+
+    private void answer() {
+        if (down) {
+            throw new SnapshotException(Reason.EtcdUnreachable, "unreachable");
+        }
+    }
+
+    @Override
+    public Source.Position readPosition() {
+        answer();
+        return new Source.Position(clusterId, revision);
+    }
+
+    @Override
+    public Source.Changes watch(Source.Position first) {
+        openWatches++;
+        return new Source.Changes() {
+            private long next = first.revision();
+            private boolean broken;
+
+            @Override
+            public List<Source.Batch> take() {
+                down |= broken;
+                answer();
+                var events = history.tailMap(next).values().stream()
+                        .flatMap(List::stream)
+                        .toList();
+                if (watchIsSilent || isCompacted() || events.isEmpty()) {
+                    return List.of();
+                }
+                next = revision + 1;
+                broken = breaksInFragment;
+                breaksInFragment = false;
+                return List.of(new Source.Batch(
+                        clock.instant(), broken ? events.subList(0, events.size() - 1) : events, broken));
+            }
+
+            @Override
+            public boolean isCompacted() {
+                return next < compacted;
+            }
+
+            @Override
+            public void close() {
+                openWatches--;
+            }
+        };
+    }
+
+    @Override
+    public List<LogEntry.Lease> readLeases(Set<Long> ids) {
+        leaseQuestions += ids.size();
+        return ids.stream().map(id -> new LogEntry.Lease(id, id * 10)).toList();
+    }
+
+    @Override
+    public Source.Settings readSettings() {
+        return new Source.Settings(clusterId, users, alarm);
+    }
+
+    @Override
+    public List<Source.Voter> readVoters() {
+        return voters;
+    }
+
+    @Override
+    public Source.Proof readHash(long member) {
+        hashed.add(member);
+        whileHashing.run();
+        return new Source.Proof(clusterId, new LogEntry.Hash(revision, compacted, 7));
+    }
+
+    @Override
+    public void disconnect() {}
+}

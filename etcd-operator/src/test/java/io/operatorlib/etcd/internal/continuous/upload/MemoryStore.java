@@ -1,0 +1,97 @@
+package io.operatorlib.etcd.internal.continuous.upload;
+
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A store for small objects, which a test can make fail. */
+final class MemoryStore implements SnapshotStore {
+    final NavigableMap<String, byte[]> objects = new TreeMap<>();
+
+    /** Listed instead of the true sizes. */
+    final Map<String, Long> sizes = new HashMap<>();
+
+    @Nullable
+    Reason failure;
+
+    boolean refusesListing;
+    boolean refusesDeletion;
+
+    private void answer(boolean refused) {
+        if (failure != null || refused) {
+            throw new SnapshotException(Objects.requireNonNullElse(failure, Reason.AccessDenied), "the store fails");
+        }
+    }
+
+    @Override
+    public void put(String key, byte[] content) {
+        answer(false);
+        objects.put(key, content);
+    }
+
+    @Override
+    public Optional<byte[]> get(String key) {
+        answer(false);
+        return Optional.ofNullable(objects.get(key));
+    }
+
+    @Override
+    public InputStream open(String key) {
+        return new ByteArrayInputStream(get(key).orElseThrow());
+    }
+
+    @Override
+    public List<SnapshotStore.Item> list(String folder) {
+        answer(refusesListing);
+        return objects.entrySet().stream()
+                .filter(any -> any.getKey().startsWith(folder) && any.getKey().lastIndexOf('/') == folder.length())
+                .map(any -> new SnapshotStore.Item(
+                        any.getKey(), sizes.getOrDefault(any.getKey(), (long) any.getValue().length), Instant.EPOCH))
+                .toList();
+    }
+
+    @Override
+    public void delete(String key) {
+        answer(refusesDeletion);
+        objects.remove(key);
+    }
+
+    @Override
+    public SnapshotStore.Upload create(String key) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public byte[] read(String key, long offset, int length) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void deleteUnfinished(String folder, Instant before) {}
+
+    @Override
+    public SnapshotException failed(IOException error) {
+        throw new UncheckedIOException(error);
+    }
+
+    @Override
+    public String url(String key) {
+        return "s3://bucket/" + key;
+    }
+
+    @Override
+    public void close() {}
+}

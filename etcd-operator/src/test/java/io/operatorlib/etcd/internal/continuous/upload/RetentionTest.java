@@ -1,0 +1,138 @@
+package io.operatorlib.etcd.internal.continuous.upload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.etcd.internal.continuous.log.Period;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which segments an uploader deletes. Each test begins with snapshots at the revisions 1 and 23, and changes up to 41. */
+final class RetentionTest {
+    private UploaderRig rig;
+    private List<Segment> before;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        rig = new UploaderRig(folder);
+        rig.idle(3);
+        rig.write(22);
+        rig.takeSnapshot();
+        rig.write(18);
+        before = rig.segments();
+    }
+
+    @AfterEach
+    void stop() {
+        rig.close();
+    }
+
+    @Test
+    void theChainOfTheOldestKeptSnapshotStaysWhole() {
+        rig.deleteSnapshot(0);
+        rig.idle(20);
+
+        assertThat(rig.segments().get(0).after()).isEqualTo(21);
+        assertThat(rig.report().periods())
+                .singleElement()
+                .extracting(Period::fromRevision, Period::toRevision)
+                .containsExactly(23L, 41L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"damaged manifest", "lost manifest", "no listing", "no snapshots"})
+    void nothingIsDeletedInDoubt(String doubt) {
+        String manifest = Manifest.keyOf(rig.snapshots.get(0));
+        switch (doubt) {
+            case "damaged manifest" -> rig.store.put(manifest, new byte[] {'{'});
+            case "lost manifest" -> rig.store.delete(manifest);
+            case "no listing" -> {
+                rig.deleteSnapshot(0);
+                rig.store.refusesListing = true;
+            }
+            default -> {
+                rig.deleteSnapshot(0);
+                rig.deleteSnapshot(1);
+                rig.snapshotsFail = true;
+            }
+        }
+        rig.idle(1000);
+
+        assertThat(rig.segments()).containsAll(before);
+    }
+
+    @Test
+    void theSegmentsFromBeforeARestoreGoWithTheirLastSnapshot() {
+        rig.etcd.clusterId = "b2";
+        rig.write(30);
+        assertThat(rig.segments()).containsAll(before);
+
+        rig.deleteSnapshot(0);
+        rig.deleteSnapshot(1);
+        rig.idle(20);
+
+        assertThat(rig.segments()).extracting(Segment::clusterId).containsOnly("b2");
+    }
+
+    @Test
+    void theEmptySegmentsOfAnIdleClusterExpireToo() {
+        rig.idle(1200);
+        keepOnlyANewSnapshot();
+
+        assertThat(rig.segments()).hasSizeBetween(1, 3);
+        assertThat(rig.report().periods()).hasSize(1);
+    }
+
+    @Test
+    void aStoreThatRefusesDeletionsStillGetsChanges() {
+        rig.store.refusesDeletion = true;
+        rig.deleteSnapshot(0);
+        rig.write(30);
+
+        assertThat(rig.report().storedRevision()).isEqualTo(rig.etcd.revision);
+        assertThat(rig.report().reason()).isNull();
+    }
+
+    @Test
+    void aKeyIsNeededUntilItsSegmentsExpire(@TempDir Path secret) throws IOException {
+        var old = TestKey.generate();
+        var next = TestKey.generate();
+        var oldKeys = useKeys(secret, old);
+        useKeys(secret, old, next);
+        assertThat(rig.report().neededKeys()).isEqualTo(oldKeys);
+
+        rig.restart(Spool.MAX_BYTES);
+        var nextKeys = useKeys(secret, next);
+        assertThat(rig.report().missingKeys()).isEqualTo(oldKeys);
+
+        keepOnlyANewSnapshot();
+        assertThat(rig.report().neededKeys()).isEqualTo(nextKeys);
+        assertThat(rig.store.objects.keySet())
+                .filteredOn(key -> key.contains("/keys-"))
+                .hasSize(1);
+    }
+
+    private List<String> useKeys(Path secret, TestKey... keys) throws IOException {
+        rig.encoding = Encoding.of(Optional.of(TestKey.mount(secret, keys)), Optional.of("gzip"));
+        rig.write(10);
+        return rig.encoding.keys();
+    }
+
+    private void keepOnlyANewSnapshot() {
+        rig.takeSnapshot();
+        rig.deleteSnapshot(0);
+        rig.deleteSnapshot(1);
+        rig.idle(20);
+    }
+}

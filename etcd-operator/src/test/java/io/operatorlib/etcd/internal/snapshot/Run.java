@@ -23,7 +23,7 @@ public record Run(int exitCode, JsonObject result) {
         return snapshot(environment, new Progress(), arguments);
     }
 
-    static Run snapshot(Map<String, String> environment, Progress progress, String... arguments) {
+    public static Run snapshot(Map<String, String> environment, Progress progress, String... arguments) {
         var out = new ByteArrayOutputStream();
         int exitCode = SnapshotCommand.run(
                 List.of(arguments), environment, progress, new PrintStream(out), Path.of("/no/termination-log"));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Writes a new snapshot from sorted entries, in the format that {@link Page} describes. Each tree is built from its leaves upwards,
  * with about a page of each level in memory. The file has no free pages.
  */
+@SuppressWarnings("ByteBufferBackingArray") // all buffers are those of allocate
 final class DatabaseWriter implements AutoCloseable {
     private static final int PAGE = 4096;
     private static final int ELEMENT = 16;

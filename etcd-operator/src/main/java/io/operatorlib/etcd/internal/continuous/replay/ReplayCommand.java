@@ -67,8 +67,8 @@ public final class ReplayCommand {
         var into = Path.of(arguments.get("--into")).toAbsolutePath();
         var from = arguments.target("--from");
         var named = Optional.of(arguments.cluster() + "/" + from.name())
-                .filter(key -> Encoding.stripSuffix(key).endsWith(Manifest.SNAPSHOT)
-                        && arguments.get("--from").endsWith("/" + key));
+                .filter(key ->
+                        Manifest.isSnapshot(key) && arguments.get("--from").endsWith("/" + key));
         String url = arguments.get("--from");
         var target = named.map(key -> Target.parse(url.substring(0, url.length() - key.length())))
                 .orElse(from);
@@ -133,7 +133,7 @@ public final class ReplayCommand {
         var listing = namedSnapshot
                 .map(key -> new Catalog.Listing(
                         all.snapshots().stream()
-                                .filter(any -> any.key().equals(key))
+                                .filter(any -> Catalog.name(any.key()).equals(Catalog.name(key)))
                                 .toList(),
                         List.of(),
                         List.of()))

@@ -1,0 +1,172 @@
+package io.operatorlib.etcd.internal.continuous.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KeyValue;
+import io.operatorlib.etcd.internal.continuous.log.LogEntry;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.continuous.log.SegmentWriter;
+import io.operatorlib.etcd.internal.snapshot.EmptySnapshot;
+import io.operatorlib.etcd.internal.snapshot.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stores made by hand, in which revision N was seen at second N. */
+final class ReplayCommandTest {
+    @TempDir
+    Path store;
+
+    @TempDir
+    Path output;
+
+    @BeforeEach
+    void storeFirstSnapshot() throws IOException {
+        storeSnapshot("a");
+    }
+
+    private void storeSnapshot(String clusterId) throws IOException {
+        var file = Files.createDirectories(store.resolve("shop/db")).resolve(clusterId + ".db");
+        EmptySnapshot.write(file);
+        Files.writeString(file.resolveSibling(clusterId + ".json"), """
+                {"format": 1, "cluster": "shop/db", "clusterId": "%s", "takenAt": "1970-01-01T00:00:01Z", "sizeBytes": %d, "sha256": "%s",
+                 "revision": 1, "version": "3.5.0", "verified": true, "verification": "verified", "owner": "shop/hourly"}
+                """.formatted(
+                        clusterId, Files.size(file), Hashing.sha256().hashBytes(Files.readAllBytes(file))));
+    }
+
+    private Path storeSegment(String name, LogEntry... more) throws IOException {
+        var segment = Segment.parse("shop/db/changes/hourly/" + name + ".seg").orElseThrow();
+        Files.createDirectories(store.resolve(segment.folder()));
+        try (var out = Files.newOutputStream(store.resolve(segment.key()))) {
+            var writer = new SegmentWriter(out);
+            for (long revision = segment.after() + 1; revision <= segment.last(); revision++) {
+                var changed = KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + revision))
+                        .setModRevision(revision);
+                writer.write(new LogEntry.Change(
+                        Instant.ofEpochSecond(revision),
+                        Event.newBuilder().setKv(changed).build()));
+            }
+            for (var entry : more) {
+                writer.write(entry);
+            }
+            writer.finish(segment);
+        }
+        return store.resolve(segment.key());
+    }
+
+    private Run replay(String to, String... more) {
+        var arguments = Stream.of(
+                "replay",
+                "--from=file://" + store,
+                "--cluster=shop/db",
+                "--to=" + to,
+                "--into=" + output.resolve("db"));
+        return Run.snapshot(Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private List<String> readKeys() throws IOException {
+        var keys = new ArrayList<String>();
+        try (var in = new DatabaseReader(output.resolve("db"))) {
+            in.read(
+                    "key",
+                    (key, value) -> keys.add(KeyValue.parseFrom(value).getKey().toStringUtf8()));
+        }
+        return keys;
+    }
+
+    @Test
+    void aTimeGivesTheChangesUpToItAlsoFromOverlappingSegments() throws IOException {
+        storeSegment("a-1-4-1000-4500");
+        storeSegment("a-2-3-2500-3500");
+        storeSegment("a-3-8-3500-8000");
+        assertThat(replay("1970-01-01T01:00:05.999+01:00").number("revision")).isEqualTo(5);
+        assertThat(readKeys()).containsExactly("k2", "k3", "k4", "k5");
+        assertThat(replay("latest").number("revision")).isEqualTo(8);
+        assertThat(replay("6").text("restoredTo")).isEqualTo("1970-01-01T00:00:06Z");
+    }
+
+    @Test
+    void aTimeWithoutAnUploaderIsRestoredOnlyIfNothingChangedMeanwhile() throws IOException {
+        storeSegment("a-1-3-1000-3100");
+        storeSegment("a-3-3-3800-3900");
+        storeSegment("a-3-7-untimed-7500");
+        storeSegment("a-7-9-7500-9000");
+        assertThat(replay("1970-01-01T00:00:03.5Z").number("revision")).isEqualTo(3);
+        assertThat(replay("1970-01-01T00:00:05Z").text("message"))
+                .contains("1970-01-01T00:00:03.900Z and 1970-01-01T00:00:07.500Z", "revisions 4 to 6");
+        assertThat(replay("5").number("revision")).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "4", "7", "1970-01-01T00:00:07Z", "2999-01-01T00:00:00Z"})
+    void aTargetInOrAfterAGapIsRefusedWithTheNearestOne(String to) throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSegment("a-5-9-5000-9000");
+        var refused = replay(to);
+        assertThat(refused.reason()).isEqualTo("TargetUnavailable");
+        assertThat(refused.text("message")).matches(".* (3|1970-01-01T00:00:03Z)");
+        assertThat(output).isEmptyDirectory();
+    }
+
+    @Test
+    void aDamagedSegmentFailsOnlyTheTargetsThatNeedIt() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        var second = storeSegment("a-3-9-3000-9000");
+        Files.write(second, Arrays.copyOf(Files.readAllBytes(second), 80));
+        assertThat(replay("4").text("message")).endsWith("is truncated or changed; restore to revision 3 or earlier");
+        assertThat(output).isEmptyDirectory();
+        assertThat(replay("3").exitCode()).isZero();
+        assertThat(readKeys()).containsExactly("k2", "k3");
+    }
+
+    @Test
+    void aReplayIsNotProvenWithoutAHashAndFailsWithADifferentOne() throws IOException {
+        storeSegment("a-1-5-1000-5000");
+        assertThat(replay("5").verified()).isFalse();
+        assertThat(replay("5").number("provenRevision")).isOne();
+        storeSegment("a-5-5-5000-6000", new LogEntry.Hash(4, -1, 42));
+        assertThat(replay("5").text("message")).contains("for revision 4", "restore to revision 1");
+        assertThat(replay("3").reason()).isEqualTo("Damaged");
+        assertThat(replay("1").verified()).isTrue();
+    }
+
+    @Test
+    void aLaterHashSaysNothingOfATargetBeforeItsCompaction() throws IOException {
+        storeSegment("a-1-9-1000-9000", new LogEntry.Hash(9, 6, 42));
+        assertThat(replay("5").text("verification")).endsWith("no recorded hash covers the revisions after 1");
+    }
+
+    @Test
+    void changesOfAnotherClusterOfTheSameNameAreTakenOnlyIfItsSnapshotIsNamed() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("b");
+        storeSegment("b-1-9-1000-9000");
+        assertThat(replay("2").reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(replay("2", "--own=a").text("clusterId")).isEqualTo("a");
+        assertThat(replay("7", "--own=a").reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(replay("7", "--own=a", "--from=file://" + store + "/shop/db/b.db")
+                        .text("clusterId"))
+                .isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "lastest", "-1", "14:07:30", "2026-12-24T14:07:30", "99999999999999999999"})
+    void aMistypedTargetIsRefused(String to) {
+        assertThat(replay(to).reason()).isEqualTo("BadArgument");
+    }
+}

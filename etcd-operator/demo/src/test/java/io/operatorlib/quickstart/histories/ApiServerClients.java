@@ -2,6 +2,8 @@ package io.operatorlib.quickstart.histories;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Namespace;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * A writer and a watcher of ConfigMaps on an API server. The watcher lists again only when the server tells it that its resource
@@ -26,6 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ApiServerClients implements AutoCloseable {
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
+    private static final KindRef NAMESPACES = BuiltInKinds.of(V1Namespace.class);
+    private static final List<KindRef> CONTENTS = List.of(MAPS, BuiltInKinds.of(V1Secret.class));
     private static final ListQuery ALL = ListQuery.all(MAPS).in("default");
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int GONE = 410;
@@ -66,6 +71,33 @@ final class ApiServerClients implements AutoCloseable {
 
     void create(String name) {
         client.create(MAPS, "default", Json.parse("{\"metadata\":{\"name\":\"" + name + "\"}}"), "test");
+    }
+
+    /** Creates a namespace with a ConfigMap and a Secret of the same name. */
+    void createNamespace(String name) {
+        client.create(NAMESPACES, "", Json.parse("{metadata: {name: " + name + "}}"), "test");
+        CONTENTS.forEach(kind -> client.create(
+                kind, name, Json.parse("{metadata: {name: " + name + "}, data: {any: dGV4dHMh}}"), "test"));
+    }
+
+    /** Those of the three objects that exist. */
+    List<JsonObject> readNamespace(String name) {
+        return Stream.concat(
+                        client.find(NAMESPACES, new ResourceKey("", name)).stream(),
+                        CONTENTS.stream().flatMap(kind -> client.find(kind, new ResourceKey(name, name)).stream()))
+                .toList();
+    }
+
+    /** Also does the work of the namespace controller, which does not run. */
+    void deleteNamespace(String name) {
+        var key = new ResourceKey("", name);
+        client.delete(NAMESPACES, key, DeleteOptions.DEFAULT);
+        CONTENTS.forEach(kind -> client.delete(kind, new ResourceKey(name, name), DeleteOptions.DEFAULT));
+        var finalized = client.get(NAMESPACES, key);
+        finalized.remove("spec");
+        api.send(ApiRequest.of(ApiRequest.Method.PUT, "/api/v1/namespaces/" + name + "/finalize")
+                        .withBody("application/json", finalized.toString()))
+                .close();
     }
 
     /** Lets the writer go on until it has made some more changes. */

@@ -53,7 +53,11 @@ record History(int minor, int size, boolean volumes, boolean secured, List<Step>
         DEFRAGMENT(2),
         RESTART(2),
         MOVE_LEADER(2),
-        REPLACE_MEMBER(2);
+        REPLACE_MEMBER(2),
+        /** Notes the state, which an encrypted continuous backup has from then on. */
+        MARK(5),
+        /** Notes the state, writes, and goes back to any noted state by its time or revision. */
+        RESTORE_MARK(6);
 
         private final int weight;
 

@@ -54,14 +54,45 @@ final class KubeApiServerE2E {
             String older = backUp("first", clients);
             clients.create("tuesday");
 
-            assertThat(restore("to-newest", "", clients)).containsExactly("monday");
+            assertThat(restore("to-newest", Site.STORE, clients)).containsExactly("monday");
 
             clients.create("wednesday");
             backUp("second", clients);
             clients.create("thursday");
 
-            assertThat(restore("to-older", ", snapshot: " + older, clients)).containsExactly("monday");
+            assertThat(restore("to-older", Site.STORE + ", snapshot: " + older, clients))
+                    .containsExactly("monday");
+            if (PointInTimeE2E.WHOLE) {
+                restoreDeletedNamespace(clients);
+            }
         }
+    }
+
+    private void restoreDeletedNamespace(ApiServerClients clients) {
+        var backup = new ContinuousBackup("continuous", site, installation.store);
+        backup.start(", compression: gzip");
+        backup.awaitStored(readRevision());
+        clients.awaitWrites();
+        clients.createNamespace("shop");
+        var objects = clients.readNamespace("shop");
+        var second = backup.awaitSecondAfter(readRevision());
+        clients.deleteNamespace("shop");
+        clients.create("friday");
+        assertThat(clients.readNamespace("shop")).isEmpty();
+
+        assertThat(restore("to-second", "backup: continuous, to: {time: '" + second + "'}", clients))
+                .containsExactly("monday");
+        assertThat(clients.readNamespace("shop")).hasSize(3).isEqualTo(objects);
+    }
+
+    private long readRevision() {
+        return site.ask(
+                        "db",
+                        0,
+                        TLS,
+                        etcd -> etcd.getKVClient().get(Site.bytes(PREFIX)).get(1, TimeUnit.MINUTES))
+                .getHeader()
+                .getRevision();
     }
 
     private KubeApi startApiServer(String page, Path folder) throws IOException {
@@ -109,8 +140,8 @@ final class KubeApiServerE2E {
     }
 
     /** Restores while the writer works, compares each view with etcd, and returns the names that are not the writer's. */
-    private List<String> restore(String name, String more, ApiServerClients clients) {
-        assertThat(site.restore(name, Site.STORE + more)).isEqualTo("Restored");
+    private List<String> restore(String name, String spec, ApiServerClients clients) {
+        assertThat(site.restore(name, spec)).isEqualTo("Restored");
         site.awaitAtRest("db", 3, TLS);
         clients.awaitWrites();
         clients.pauseWriter();

@@ -47,6 +47,7 @@ final class Player {
     private final History history;
     private final Site site;
     private final Requests requests;
+    private final Timeline timeline;
     private final ObjectStore store;
     private final Map<Integer, String> versions;
     private final Expected expected = new Expected();
@@ -66,6 +67,7 @@ final class Player {
         this.history = history;
         this.site = site;
         this.requests = new Requests(site);
+        this.timeline = new Timeline(site, store);
         this.store = store;
         this.versions = versions;
         this.minor = history.minor();
@@ -105,6 +107,8 @@ final class Player {
                 expected.chosen(choice)
                         .ifPresent(chosen -> restore(name, STORE + ", snapshot: " + chosen.name(), chosen.keys()));
             case OVERLAP -> expected.chosen(choice).ifPresent(chosen -> overlap(name, chosen, choice % 2 == 0));
+            case MARK -> timeline.mark(choice, last, expected.keys);
+            case RESTORE_MARK -> restoreMark(name, choice);
             case UNDO -> undo(name);
             case RECOVER -> recover(name);
             case COPY -> expected.chosen(choice).ifPresent(this::copy);
@@ -260,6 +264,13 @@ final class Player {
         }
     }
 
+    private void restoreMark(String name, int choice) {
+        timeline.mark(choice, last, expected.keys);
+        write(choice);
+        var mark = timeline.choose(choice);
+        restore(name, mark.spec(choice), mark.keys());
+    }
+
     private void restoreNewest(String name) {
         var newest = expected.newest(true);
         if (newest.isPresent()) {
@@ -276,10 +287,11 @@ final class Player {
             return;
         }
         String advice = restore.undo();
+        String place = restore.spec().replaceFirst("}.*", "}");
         require(advice.contains("another name and "), "a restore can be undone", advice);
         restore(
                 name,
-                advice.replaceFirst(".*another name and ", "").replace("the same store or volume", STORE),
+                advice.replaceFirst(".*another name and ", "").replace("the same store or volume", place),
                 restore.replaced());
     }
 
@@ -353,6 +365,9 @@ final class Player {
     private void recreateCluster(int choice) {
         var newest = expected.newest(false);
         var snapshot = newest.or(() -> expected.chosen(choice));
+        if (snapshot.isEmpty()) {
+            timeline.startOver();
+        }
         boolean named = newest.isEmpty() && snapshot.isPresent();
         recreate(", restoreFrom: {" + (named ? "snapshot: " + snapshot.get().name() : "optional: true") + ", " + STORE
                 + "}");
@@ -360,6 +375,7 @@ final class Player {
     }
 
     private void recreateEmpty() {
+        timeline.startOver();
         recreate("");
         expected.recreatedEmpty();
     }

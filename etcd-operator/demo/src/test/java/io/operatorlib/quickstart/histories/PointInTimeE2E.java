@@ -1,0 +1,245 @@
+package io.operatorlib.quickstart.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.LeaseOption;
+import io.etcd.jetcd.options.PutOption;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.quickstart.Await;
+import io.operatorlib.quickstart.EtcdAdmin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Restores from an encrypted continuous backup, with real etcd and a real S3 server. Disasters measure real time, so they run only
+ * with the property {@code operatorlib.continuous.whole}, which the nightly profile sets.
+ */
+@ExtendWith(Installation.Resolver.class)
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(1200)
+final class PointInTimeE2E {
+    static final boolean WHOLE = Boolean.getBoolean("operatorlib.continuous.whole");
+
+    private static final Site.Security PLAIN = new Site.Security(false, false);
+    private static final AtomicInteger NAMESPACES = new AtomicInteger();
+    private static final String PREFIX = "/confidential/";
+    private static final long TTL = 86_400;
+
+    private final Installation installation;
+    private final Site site;
+    private final ContinuousBackup backup;
+
+    PointInTimeE2E(Installation installation) {
+        this.installation = installation;
+        this.site = installation.site("point-in-time-" + NAMESPACES.incrementAndGet());
+        this.backup = new ContinuousBackup("continuous", site, installation.store);
+    }
+
+    @AfterEach
+    void deleteTheNamespace() {
+        site.admin.close();
+    }
+
+    @Test
+    void aDeletedPrefixComesBackAsItWasASecondEarlier() {
+        create(1, "");
+        long inSnapshot = put("a", 0);
+        backup.start("");
+        backup.awaitStored(inSnapshot);
+        String first = backup.findSnapshot().orElseThrow();
+        long early = put("b", 0);
+        var earlyEntries = readEntries();
+        long lease = ask(etcd -> etcd.getLeaseClient().grant(TTL)).getID();
+        put("a", lease);
+        long last = put("c", 0);
+        var entries = readEntries();
+        var second = backup.awaitSecondAfter(last);
+        ask(etcd -> etcd.getKVClient()
+                .delete(
+                        Site.bytes(PREFIX),
+                        DeleteOption.builder().isPrefix(true).build()));
+        put("late", 0);
+
+        var members = site.members();
+        String target = ", to: {time: '" + second + "'}";
+        restore("back", backup.place() + target, "KeyMissing");
+        restore("back", backup.source() + ", to: {time: '2020-01-01T00:00:00Z'}", "TargetUnavailable");
+        assertThat(site.members()).isEqualTo(members);
+
+        restore("back", backup.source() + target, "Restored");
+        assertThat(readEntries()).hasSize(3).isEqualTo(entries);
+        assertThat(ask(etcd -> etcd.getLeaseClient().timeToLive(lease, LeaseOption.DEFAULT))
+                        .getGrantedTTL())
+                .isEqualTo(TTL);
+        var reached = Json.object(site.get("EtcdRestore", "back"), "status", "restoredTo");
+        assertThat(Json.number(0, reached, "revision")).isEqualTo(last);
+        assertThat(Json.number(0, reached, "provenRevision")).isBetween(inSnapshot, last);
+        assertThat(Instant.parse(Json.text(reached, "time"))).isBeforeOrEqualTo(second);
+
+        backup.awaitStored(put("of-the-restored-cluster", 0));
+        restore(
+                "further-back",
+                "backup: continuous, snapshot: " + first + ", to: {revision: " + early + "}",
+                "Restored");
+        assertThat(readEntries()).isEqualTo(earlyEntries);
+
+        Await.until(
+                "the status has the periods of both clusters",
+                () -> Json.objects(site.get("EtcdBackup", backup.name), "status", "continuous", "periods").stream()
+                                .map(period -> Json.number(0, period, "fromRevision") <= last)
+                                .distinct()
+                                .count()
+                        == 2,
+                () -> site.get("EtcdBackup", backup.name).get("status"));
+        assertNoPlainText();
+    }
+
+    private void assertNoPlainText() {
+        assertThat(backup.objects()).anyMatch(key -> key.contains("/db.before-restore/"));
+        for (String key : backup.objects()) {
+            String content = backup.read(key);
+            assertThat(content).as(key).doesNotContain(PREFIX);
+            if (key.endsWith(".db")) {
+                assertThat(content).as("the placeholder " + key).hasSizeLessThan(1000);
+            } else {
+                assertThat(content).as(key).startsWith(key.endsWith(".json") ? "{" : "age-encryption.org/v1");
+            }
+        }
+    }
+
+    static List<Boolean> disasters() {
+        return WHOLE ? List.of(false, true) : List.of();
+    }
+
+    /** @param everything whether the uploader and the resources are lost too */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("disasters")
+    void theLossOfAllMembersAndVolumesCostsAtMostFifteenSeconds(boolean everything) {
+        String volumes = ", storage: {persistent: {size: 1Gi, retention: Delete}}";
+        create(3, volumes);
+        backup.start(", compression: gzip");
+        backup.awaitStored(1);
+        var members = site.members();
+        var processes = new ArrayList<>(members.stream().map(EtcdAdmin::process).toList());
+        if (everything) {
+            processes.addAll(findUploader());
+        }
+        var acknowledged = writeFor(Duration.ofSeconds(28));
+        processes.forEach(ProcessHandle::destroyForcibly);
+        var end = Instant.now();
+        members.forEach(site.admin::loseData);
+
+        if (everything) {
+            site.delete("EtcdBackup", backup.name);
+            site.delete("EtcdCluster", "db");
+            create(3, volumes + ", restoreFrom: {" + backup.source() + ", to: {latest: true}}");
+        } else {
+            restore("latest", "backup: continuous, to: {latest: true}", "Restored");
+        }
+        var kept = readEntries().stream().map(Entry::key).toList();
+        assertThat(kept)
+                .isEqualTo(IntStream.range(0, kept.size())
+                        .mapToObj(PointInTimeE2E::numbered)
+                        .toList());
+        var lost = kept.size() == acknowledged.size()
+                ? Duration.ZERO
+                : Duration.between(acknowledged.get(kept.size()), end);
+        System.out.println("restored " + kept.size() + " of " + acknowledged.size() + " writes, lost " + lost);
+        assertThat(lost).isLessThanOrEqualTo(Duration.ofSeconds(15));
+    }
+
+    private List<ProcessHandle> findUploader() {
+        var found = ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info()
+                        .commandLine()
+                        .orElse("")
+                        .matches("(?s).*snapshot follow .*" + site.namespace + "/db.*"))
+                .toList();
+        assertThat(found).isNotEmpty();
+        return found;
+    }
+
+    /** Writes numbered keys, and returns when each was acknowledged. */
+    private List<Instant> writeFor(Duration time) {
+        return site.ask("db", 0, PLAIN, etcd -> {
+            var acknowledged = new ArrayList<Instant>();
+            var end = Instant.now().plus(time);
+            while (Instant.now().isBefore(end)) {
+                Await.pause(Duration.ofMillis(20));
+                etcd.getKVClient()
+                        .put(Site.bytes(numbered(acknowledged.size())), Site.bytes("any"))
+                        .get(1, TimeUnit.MINUTES);
+                acknowledged.add(Instant.now());
+            }
+            return acknowledged;
+        });
+    }
+
+    private static String numbered(int number) {
+        return PREFIX + (1_000_000 + number);
+    }
+
+    private void create(int size, String more) {
+        site.apply(
+                "EtcdCluster",
+                "db",
+                "size: " + size + ", version: " + installation.versions.get(6)
+                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000}" + more);
+        site.awaitAtRest("db", size, PLAIN);
+    }
+
+    private void restore(String name, String spec, String reason) {
+        String ended = site.restore(name, spec);
+        System.out.println(site.get("EtcdRestore", name).get("status"));
+        assertThat(ended).as("%s", site.ready("EtcdRestore", name)).isEqualTo(reason);
+        site.awaitAtRest("db", (int) Json.number(0, site.get("EtcdCluster", "db"), "spec", "size"), PLAIN);
+    }
+
+    private <T> T ask(Site.Session<CompletableFuture<T>> request) {
+        return site.ask("db", 0, PLAIN, etcd -> request.with(etcd).get(1, TimeUnit.MINUTES));
+    }
+
+    /** Returns the revision. */
+    private long put(String key, long lease) {
+        var option = PutOption.builder().withLeaseId(lease).build();
+        return ask(etcd -> etcd.getKVClient().put(Site.bytes(PREFIX + key), Site.bytes(PREFIX + Instant.now()), option))
+                .getHeader()
+                .getRevision();
+    }
+
+    record Entry(String key, String value, long created, long modified, long version, long lease) {}
+
+    private List<Entry> readEntries() {
+        return ask(etcd -> etcd.getKVClient()
+                        .get(
+                                Site.bytes(PREFIX),
+                                GetOption.builder().isPrefix(true).build()))
+                .getKvs()
+                .stream()
+                .map(kv -> new Entry(
+                        kv.getKey().toString(),
+                        kv.getValue().toString(),
+                        kv.getCreateRevision(),
+                        kv.getModRevision(),
+                        kv.getVersion(),
+                        kv.getLease()))
+                .toList();
+    }
+}

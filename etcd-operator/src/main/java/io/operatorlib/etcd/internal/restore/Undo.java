@@ -13,6 +13,7 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Expiry;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -149,8 +150,7 @@ public record Undo(
                 .filter(ProgramResult.Stored.class::isInstance)
                 .map(result -> ((ProgramResult.Stored) result).key())
                 .map(key -> new Undo(
-                        advice + ", snapshotOf: " + cluster + Expiry.BEFORE_RESTORE + SNAPSHOT
-                                + key.substring(key.lastIndexOf('/') + 1),
+                        advice + ", snapshotOf: " + cluster + Expiry.BEFORE_RESTORE + SNAPSHOT + Catalog.name(key),
                         null,
                         List.of()))
                 .findFirst();

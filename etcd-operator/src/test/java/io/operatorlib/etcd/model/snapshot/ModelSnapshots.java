@@ -160,7 +160,7 @@ public final class ModelSnapshots {
                 result.addProperty("restoredTo", scheduler.now().toString());
                 result.addProperty("provenRevision", snapshot.keys().size());
             }
-            result.addProperty("key", snapshot.key());
+            result.addProperty("key", snapshot.key() + (encrypted.contains(snapshot.key()) ? ".age" : ""));
             result.addProperty("revision", snapshot.keys().size());
             result.addProperty("takenAt", scheduler.now().toString());
             result.addProperty("verified", verifies);

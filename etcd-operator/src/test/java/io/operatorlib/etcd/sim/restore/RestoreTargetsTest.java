@@ -68,7 +68,7 @@ class RestoreTargetsTest {
         reports("EtcdRestore", "back", "Restored");
         assertThat(keys()).doesNotContainKey("late");
         assertThat(get("EtcdRestore", "back").get("status").toString())
-                .contains(KEYS)
+                .contains(KEYS, "snapshot: before-0.db\"")
                 .doesNotContain("restoredTo");
         cluster.kubernetes().delete(path("EtcdBackup") + "/once");
 

@@ -100,13 +100,8 @@ public record PodView(
         }
 
         private static String describeReplay(ProgramResult.Stored stored) {
-            if (stored.restoredTo() == null) {
-                return "";
-            }
-            return ", replayed to " + stored.restoredTo()
-                    + (stored.provenRevision() == null
-                            ? ", not proven"
-                            : ", proven up to revision " + stored.provenRevision());
+            return (stored.restoredTo() == null ? "" : ", replayed to " + stored.restoredTo())
+                    + (stored.provenRevision() == null ? "" : ", proven up to revision " + stored.provenRevision());
         }
 
         /** The snapshot that was fetched; empty if the termination message does not name it. */

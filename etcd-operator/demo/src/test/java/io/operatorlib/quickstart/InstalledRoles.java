@@ -58,7 +58,7 @@ public final class InstalledRoles {
 
     /** Grants for backups, which the simulation covers. */
     private static final String OF_BACKUPS =
-            "(create|delete|patch) (cron)?jobs[.]batch|(create|patch|delete) serviceaccounts|update etcd(backups|restores)/finalizers.*";
+            "(create|delete|patch) (cron)?jobs[.]batch|(create|patch|delete) (serviceaccounts|deployments[.]apps)|update etcd(backups|restores)/finalizers.*";
 
     /** Grants for renewed certificates, and for those of former members, which the simulation covers. */
     private static final String OF_CERTIFICATES = "(patch|delete) secrets";

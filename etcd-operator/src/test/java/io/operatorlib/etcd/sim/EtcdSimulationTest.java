@@ -60,7 +60,7 @@ class EtcdSimulationTest {
 
     /** Grants for old versions, their webhook, backups and nodes, which other tests cover. */
     private static final Predicate<String> FOR_OLD_VERSIONS = Pattern.compile(
-                    "etcdbackups|etcdrestores|secrets|endpointslices|jobs[.]batch|serviceaccounts|nodes"
+                    "etcdbackups|etcdrestores|secrets|endpointslices|jobs[.]batch|deployments|serviceaccounts|nodes"
                             + "|(create|patch) etcdclusters[.]|customresourcedefinitions/status|get endpoints")
             .asPredicate();
 

@@ -463,7 +463,7 @@ public final class TestCluster {
     }
 
     /** The grants of the shipped role that the operator has not used yet. */
-    Set<String> unusedGrants() {
+    public Set<String> unusedGrants() {
         return kubernetes.roleUse().unused();
     }
 }

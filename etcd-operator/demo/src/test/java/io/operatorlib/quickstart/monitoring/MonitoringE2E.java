@@ -2,6 +2,7 @@ package io.operatorlib.quickstart.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.google.gson.JsonObject;
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.json.Json;
@@ -13,6 +14,7 @@ import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.histories.ArchivedOperator;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +64,27 @@ class MonitoringE2E {
             spec: {cluster: hibernated, volume: {claimName: backups}, schedule: {cron: "* * * * *"}}
             """;
 
+    private static final String CONTINUOUS = """
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: keys}
+            stringData: {first: "%s"}
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: shared}
+            spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: etcd.database.coreos.com/v1
+            kind: EtcdBackup
+            metadata: {name: continuous}
+            spec:
+              cluster: tls
+              volume: {claimName: shared}
+              encryption: {secret: keys}
+              schedule: {cron: "0 0 1 1 *", continuous: true}
+            """;
+
     /** A cluster without a schedule raises an alert. */
     private static final String YEARLY = """
             apiVersion: etcd.database.coreos.com/v1
@@ -84,7 +107,9 @@ class MonitoringE2E {
                 admin.apply(EtcdAdmin.cluster(PLAIN.get(i), 2, versions.get(i)));
             }
             admin.apply(OTHERS.formatted(versions.get(2)));
-            admin.apply(YEARLY.formatted("tls"));
+            admin.apply(CONTINUOUS.formatted(new String(
+                    new X25519KeyPairGenerator().generateKeyPair().getPrivate().getEncoded(),
+                    StandardCharsets.US_ASCII)));
             PLAIN.forEach(name -> admin.apply(YEARLY.formatted(name)));
             Await.until(
                     "all members serve",

@@ -65,6 +65,21 @@ class OperatorUpgradeE2E {
             kubectl delete -f late.yaml
             """;
 
+    private static final String ENCRYPTED_SCHEDULE = """
+            kubectl create -f - <<END
+            apiVersion: etcd.database.coreos.com/v1
+            kind: EtcdBackup
+            metadata: {name: encrypted}
+            spec: {cluster: db, volume: {claimName: b}, encryption: {secret: k}, schedule: {cron: 0 0 1 1 *, suspend: true}}
+            END
+            kubectl wait etcdbackup/encrypted --for=condition=Reconciled --timeout=3m
+            """;
+
+    private static final String SCHEDULE_AFTER_ROLLBACK = """
+            kubectl wait etcdbackup/encrypted --for=condition=Reconciled=false --timeout=3m
+            kubectl get cronjob/encrypted-backup -o yaml
+            """;
+
     @ParameterizedTest
     @ValueSource(strings = {"kubectl", "helm"})
     void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(String tool, @TempDir Path folder)
@@ -92,8 +107,12 @@ class OperatorUpgradeE2E {
             assertThat(crds).hasSize(3).allMatch(crd -> crd.contains("schema-revision"));
 
             awaitSpare(cluster, true);
+            cluster.run(today, ENCRYPTED_SCHEDULE);
             change(cluster, last, command("Roll back the operator", helm));
             awaitSpare(cluster, false);
+            assertThat(cluster.run(last, SCHEDULE_AFTER_ROLLBACK))
+                    .as("the last release cannot encrypt, so it must leave the CronJob as it is")
+                    .contains("--keys", today.image());
             cluster.run(last, REPORT_ON_DEFAULT_STATUS);
             assertThat(describeCrds(cluster)).isEqualTo(crds);
             change(cluster, today, command("Upgrade the operator", helm));

@@ -6,6 +6,7 @@ import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reports which keys the stored files need. Only the programs read the Secret and the store, so they tell. */
@@ -22,14 +23,20 @@ public final class KeyReport {
                 : new BackupStatus.Keys(stored.keys(), stored.neededKeys(), stored.missingKeys());
     }
 
-    /** Replaces what the last snapshot has found with the newer findings of an uploader. */
-    public static Plan<BackupStatus> update(Plan<BackupStatus> plan, List<String> needed, List<String> missing) {
+    /** Adds what an uploader has found. Only it knows the segments, and only a Job the snapshots before upgrades and restores. */
+    public static Plan<BackupStatus> add(Plan<BackupStatus> plan, List<String> needed, List<String> missing) {
         var status = Objects.requireNonNull(plan.status());
-        var before = status.encryption();
-        return before == null && needed.isEmpty()
+        var known =
+                Objects.requireNonNullElse(status.encryption(), new BackupStatus.Keys(List.of(), List.of(), List.of()));
+        var allNeeded = new TreeSet<>(known.neededKeys());
+        allNeeded.addAll(needed);
+        var allMissing = new TreeSet<>(known.missingKeys());
+        allMissing.removeAll(needed); // of these keys, the uploader has the newer knowledge
+        allMissing.addAll(missing);
+        return allNeeded.isEmpty()
                 ? plan
                 : plan.and(Plan.of(status.withKeys(
-                        new BackupStatus.Keys(before == null ? List.of() : before.keys(), needed, missing))));
+                        new BackupStatus.Keys(known.keys(), List.copyOf(allNeeded), List.copyOf(allMissing)))));
     }
 
     /** Adds the condition for the keys in the status of a plan. A program that has found no key at all stores nothing. */

@@ -122,7 +122,7 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
                 addStatus(Condition.of(CONDITION, false, reason, message), state), reason, message);
     }
 
-    /** Without a state, the last known periods stay: they are needed most when the cluster is gone. */
+    /** Without a state, the last known periods and keys stay: they are needed most when the cluster is gone. */
     private Plan<BackupStatus> addStatus(Condition condition, Optional<UploaderState> state) {
         var status = Objects.requireNonNull(snapshots.status());
         var before = seen.status()
@@ -135,7 +135,10 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
         var next = status.with(new BackupStatus.Continuous(
                 periods, state.map(UploaderState::lagSeconds).orElse(null)));
         var plan = snapshots.and(Plan.of(next)).condition(condition);
-        return state.map(known -> KeyReport.update(plan, known.neededKeys(), known.missingKeys()))
+        return state.map(known -> KeyReport.add(plan, known.neededKeys(), known.missingKeys()))
+                .or(() -> seen.status()
+                        .map(BackupStatus::encryption)
+                        .map(last -> KeyReport.add(plan, last.neededKeys(), last.missingKeys())))
                 .orElse(plan);
     }
 

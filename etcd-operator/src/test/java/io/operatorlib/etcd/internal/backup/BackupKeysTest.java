@@ -97,6 +97,20 @@ final class BackupKeysTest {
     }
 
     @Test
+    void theKeysOfAnUploaderAreAddedToThoseOfTheSnapshots() {
+        var backup = encrypted()
+                .job("Complete")
+                .ended(BackupFixture.STORED.replace(
+                        "}", ",'neededKeys':['returned','upgrade'],'missingKeys':['returned','upgrade']}"));
+
+        assertThat(KeyReport.add(backup.plan(), List.of("returned", "segment"), List.of())
+                        .status())
+                .extracting("encryption")
+                .isEqualTo(new BackupStatus.Keys(
+                        List.of(), List.of("returned", "segment", "upgrade"), List.of("upgrade")));
+    }
+
+    @Test
     void otherEndpointsCannotBeBackedUpContinuously() {
         assertThat(backup(
                                 ",'endpoints':['http://etcd.invalid:2379'],'schedule':{'intervalSeconds':60,'continuous':true}")

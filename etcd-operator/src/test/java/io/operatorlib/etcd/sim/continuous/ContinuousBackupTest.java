@@ -69,6 +69,10 @@ final class ContinuousBackupTest {
             assertThat(backup.list(DEPLOYMENTS).toString())
                     .contains("payments", "shared", "\"tolerationSeconds\":30")
                     .doesNotContain("activeDeadlineSeconds");
+            assertThat(backup.cluster().unusedGrants())
+                    .filteredOn(grant -> grant.contains("deployments"))
+                    .as("an admission plugin of real servers requires it for a change of the owner")
+                    .containsExactly("delete deployments.apps");
         }
     }
 

@@ -835,7 +835,7 @@ optionalObjects:
         message: "passwords can travel in plain text, and without TLS the peer port bypasses authentication. Set spec.tls.clients to Required"
       - expression: "object.spec.?tls.?requireClientCertificate.orValue(true) || variables.users"
         message: "any client can read and write all keys. Enable spec.authentication, or remove spec.tls.requireClientCertificate"
-      - expression: "object.spec.?disruptionBudget.?enabled.orValue(true)"
+      - expression: "object.spec.?disruptionBudget.?enabled.orValue(true) == true"
         message: "a drain can evict all members at once, and those without volumes lose their data. Remove spec.disruptionBudget.enabled, unless you provide your own budget"
   - apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingAdmissionPolicyBinding

@@ -37,10 +37,9 @@
       <version>${josdk.version}</version>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-      <scope>runtime</scope>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>

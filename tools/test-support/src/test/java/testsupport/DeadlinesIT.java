@@ -5,9 +5,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -44,23 +44,12 @@ class DeadlinesIT {
         assertThat(run(TakesLong.class, 0)).contains("passed=3 failed=0").doesNotContain("deadline");
     }
 
-    private String run(Class<?> tests, int exitCode) throws Exception {
-        Path log = folder.resolve("log");
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-D" + Deadlines.SECONDS + "=3",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        DeadlinesIT.class.getName(),
-                        tests.getName())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        assertThat(jvm.waitFor(2, TimeUnit.MINUTES)).as("the JVM ends").isTrue();
-        assertThat(jvm.exitValue()).as(Files.readString(log)).isEqualTo(exitCode);
-        return Files.readString(log);
+    private String run(Class<?> tests, int exitCode) {
+        return Command.java(DeadlinesIT.class, "-D" + Deadlines.SECONDS + "=3")
+                .with(tests.getName())
+                .in(folder)
+                .run(Duration.ofMinutes(2))
+                .expect(exitCode);
     }
 
     public static void main(String[] arguments) {

@@ -23,7 +23,7 @@ class PrerequisitesTest {
     @Test
     void onJava17ATestOfTheFirstTierCannotStartAProgram() {
         boolean guarded = Runtime.version().feature() == 17;
-        assertThatThrownBy(() -> new ProcessBuilder("no-such-program").start())
+        assertThatThrownBy(() -> Command.of("no-such-program").start())
                 .hasStackTraceContaining(
                         guarded ? "NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E" : "Cannot run program");
     }

@@ -12,7 +12,6 @@ import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 
 /** Runs the operator as a process behind a proxy that injects faults. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -72,18 +72,12 @@ class GreetingBehindProxyIT {
         // endregion
     }
 
-    private Process start(Class<?> program, Path kubeconfig) throws IOException {
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
-        builder.environment().put("POD_IP", "127.0.0.1");
-        var started = builder.start();
+    private Process start(Class<?> program, Path kubeconfig) {
+        var started = Command.java(program)
+                .env("KUBECONFIG", kubeconfig)
+                .env("POD_IP", "127.0.0.1")
+                .start()
+                .process();
         processes.add(started);
         return started;
     }

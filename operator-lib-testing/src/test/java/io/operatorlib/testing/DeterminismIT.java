@@ -2,12 +2,10 @@ package io.operatorlib.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import testsupport.Command;
 
 class DeterminismIT {
 
@@ -25,20 +23,8 @@ class DeterminismIT {
         return lines.get();
     }
 
-    private static String runInItsOwnJvm(long seed) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(
-                        java,
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        Long.toString(seed))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isZero();
-        return out;
+    private static String runInItsOwnJvm(long seed) {
+        return Command.java(Main.class).with(seed).inheritErrors().run().successful();
     }
 
     /** Prints the events of one run. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Releases;
 import testsupport.Releases.Release;
@@ -116,41 +117,25 @@ record Suite(Release release, String module, List<Path> own, List<Path> librarie
         List<Path> classPath = new ArrayList<>(own);
         classPath.addAll(upgradedLibraries());
         classPath.add(copyRunner(folder.resolve("target/runner")));
-        var command = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-ea",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:ReservedCodeCacheSize=240m",
-                        "-Dsun.net.httpserver.nodelay=true",
-                        // on an overloaded machine, a simulated thread may wait long without being blocked
-                        "-Doperatorlib.sim.stuckSeconds=300",
-                        "-cp",
-                        Jars.join(classPath),
-                        SuiteMain.class.getName(),
-                        Files.write(reports.resolve("tests.txt"), selected).toString(),
-                        failures.toString())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(reports.resolve("output.txt").toFile());
-        command.environment().remove(Releases.COMPATIBILITY);
-        command.environment().putAll(release.environment());
-        // without it, tests of the first two releases leave out kubectl and the real kube-apiserver
-        command.environment().put("KUBEBUILDER_ASSETS", Programs.kubernetes().toString());
-        Process jvm = command.start();
-        try {
-            int exitCode = jvm.waitFor();
-            assertThat(Files.readString(failures))
-                    .as(
-                            "tests of %s that fail with today's jars: see %s and tools/compatibility/README.md",
-                            release, reports)
-                    .isEmpty();
-            assertThat(exitCode)
-                    .as("the exit code of the tests' JVM: see %s", reports)
-                    .isEqualTo(SuiteMain.COMPLETED);
-        } finally {
-            jvm.descendants().forEach(ProcessHandle::destroyForcibly);
-            jvm.destroyForcibly();
-        }
+        var jvm = Command.of(Command.JAVA, "-ea", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+                .with("-XX:ReservedCodeCacheSize=240m", "-Dsun.net.httpserver.nodelay=true")
+                // on an overloaded machine, a simulated thread may wait long without being blocked
+                .with("-Doperatorlib.sim.stuckSeconds=300", "-cp", Jars.join(classPath), SuiteMain.class.getName())
+                .with(Files.write(reports.resolve("tests.txt"), selected), failures)
+                .in(folder)
+                .log(reports.resolve("output.txt"))
+                .removeEnv(Releases.COMPATIBILITY)
+                .env(release.environment())
+                // without it, tests of the first two releases leave out kubectl and the real kube-apiserver
+                .env("KUBEBUILDER_ASSETS", Programs.kubernetes())
+                .run();
+        assertThat(Files.readString(failures))
+                .as(
+                        "tests of %s that fail with today's jars: see %s and tools/compatibility/README.md",
+                        release, reports)
+                .isEmpty();
+        assertThat(jvm.exitCode())
+                .as("the exit code of the tests' JVM: see %s", reports)
+                .isEqualTo(SuiteMain.COMPLETED);
     }
 }

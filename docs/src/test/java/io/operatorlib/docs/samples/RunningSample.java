@@ -17,13 +17,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /** A sample application as a process, with a simulated API server of its own. */
 final class RunningSample implements AutoCloseable {
@@ -36,24 +35,20 @@ final class RunningSample implements AutoCloseable {
     private final ApiServer server = ApiServer.create(scheduler);
     private final ApiServerHttps https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback());
     private final Path log;
-    private final Process process;
+    private final ChildProcess child;
 
     /** Runs {@code java} with these arguments in the folder into which the sample was built. */
     RunningSample(Path folder, String... arguments) throws IOException {
         log = folder.resolve("run.log");
         Path kubeconfig = folder.resolve("kubeconfig").toAbsolutePath();
         https.writeKubeconfig(kubeconfig);
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().clear();
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
-        builder.environment().put("POD_IP", "127.0.0.1");
-        process = builder.start();
+        child = Command.of(Command.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", arguments)
+                .in(folder)
+                .log(log)
+                .clearEnv()
+                .env("KUBECONFIG", kubeconfig)
+                .env("POD_IP", "127.0.0.1")
+                .start();
     }
 
     /** Creates a resource as soon as its CRD is served, and returns its path. */
@@ -89,12 +84,8 @@ final class RunningSample implements AutoCloseable {
 
     /** Sends SIGTERM, waits for the end, and returns the log. */
     String stop() throws Exception {
-        assertThat(process.isAlive()).as("runs until it is stopped").isTrue();
-        process.destroy();
-        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                .as("ends at SIGTERM")
-                .isTrue();
-        String printed = Files.readString(log);
+        assertThat(child.process().isAlive()).as("runs until it is stopped").isTrue();
+        String printed = child.terminate().awaitExit(TIMEOUT).output();
         assertThat(printed).doesNotContain("NoSuchMethodError", "NoClassDefFoundError", "SLF4J(W)");
         return printed;
     }
@@ -113,7 +104,7 @@ final class RunningSample implements AutoCloseable {
             if (matcher.find()) {
                 return matcher;
             }
-            if (!process.isAlive() || scheduler.nanoTime() - deadline > 0) {
+            if (!child.process().isAlive() || scheduler.nanoTime() - deadline > 0) {
                 throw new AssertionError("no " + pattern + " in " + text + "\n" + log + ":\n" + Files.readString(log));
             }
             scheduler.sleep(POLL);
@@ -122,7 +113,7 @@ final class RunningSample implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        child.close();
         https.close();
     }
 }

@@ -1,6 +1,5 @@
 package io.operatorlib.docs.tutorial;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import testsupport.Command;
 
 /**
  * A terminal with a bash, which keeps its folder and its variables from one command to the next. The output is stored in
@@ -32,16 +31,14 @@ final class Terminal implements AutoCloseable {
     Terminal(Path log, Path folder, Map<String, String> environment, List<String> prefix) throws IOException {
         this.log = log;
         Files.writeString(log, "");
-        var command = new ArrayList<>(prefix);
         // a session of its own, so that Ctrl-C reaches all of its processes
-        command.addAll(List.of("env", "--default-signal=INT", "setsid", "bash", "--norc", "--noprofile"));
-        var builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        this.bash = builder.start();
+        this.bash = Command.of(prefix, "env", "--default-signal=INT", "setsid", "bash", "--norc", "--noprofile")
+                .in(folder)
+                .appendLog(log)
+                .clearEnv()
+                .env(environment)
+                .start()
+                .process();
         this.keyboard = bash.getOutputStream();
     }
 
@@ -101,15 +98,7 @@ final class Terminal implements AutoCloseable {
         }
     }
 
-    private void signal(String name) throws IOException {
-        var kill = new ProcessBuilder(List.of("kill", "-" + name, "--", "-" + bash.pid()))
-                .redirectErrorStream(true)
-                .redirectOutput(new File("/dev/null"))
-                .start();
-        try {
-            kill.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void signal(String name) {
+        Command.signal(name, -bash.pid());
     }
 }

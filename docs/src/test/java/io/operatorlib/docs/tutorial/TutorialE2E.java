@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
@@ -75,12 +76,8 @@ class TutorialE2E {
                         .replace("<profiles>", "<localRepository>" + repository + "</localRepository><profiles>"));
     }
 
-    private static void run(String... command) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start()
-                        .waitFor())
-                .isZero();
+    private static void run(Object... command) {
+        Command.of(command).run().successful();
     }
 
     @Test

@@ -29,8 +29,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Releases;
+import testsupport.Servers;
 
 /**
  * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its
@@ -50,7 +53,7 @@ class ExamplesUpgradeIT {
     Path folder;
 
     private final Scheduler scheduler = new RealScheduler();
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
     /** The name of every pod that has run, by its UID. No Job can finish unnoticed. */
     private final Map<String, String> started = new TreeMap<>();
 
@@ -64,13 +67,8 @@ class ExamplesUpgradeIT {
         client = new KubeClient(server.api());
         Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
         client.create(KindRef.assumed("v1", "Namespace"), "", Json.parse("{\"metadata\":{\"name\":\"shop\"}}"), "user");
-        start(
-                "controllers.log",
-                Programs.kubernetes().resolve("kube-controller-manager").toString(),
-                "--kubeconfig=kubeconfig",
-                "--controllers=garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished",
-                "--leader-elect=false",
-                "--secure-port=0");
+        String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
+        start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             webhook = "https://127.0.0.1:" + socket.getLocalPort();
         }
@@ -78,9 +76,7 @@ class ExamplesUpgradeIT {
 
     @AfterEach
     void stop() throws Exception {
-        for (Process process : processes) {
-            process.destroyForcibly().waitFor();
-        }
+        processes.forEach(ChildProcess::close);
         if (server != null) {
             server.close();
         }
@@ -89,7 +85,7 @@ class ExamplesUpgradeIT {
     @Test
     void noPodRestartsNoJobRunsAgainAndNoPasswordChanges() throws Exception {
         String released = classPathOf(Releases.named("f42bc985").checkout());
-        Process operators = startOperators(released);
+        ChildProcess operators = startOperators(released);
         declare(PORTALS, "portal", "{'instances':2}");
         declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");
         declare(WIKIS, "wiki", "{'metrics':true}");
@@ -102,7 +98,7 @@ class ExamplesUpgradeIT {
         assertThat(before).containsKeys("Secret shop/portal-admin", "Secret shop/wiki-login");
 
         for (String classPath : List.of(System.getProperty("java.class.path"), released)) {
-            operators.destroyForcibly().waitFor();
+            operators.close();
             resetVerdicts();
             operators = startOperators(classPath);
             awaitReady();
@@ -128,25 +124,13 @@ class ExamplesUpgradeIT {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private Process startOperators(String classPath) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return start(
-                "operators.log",
-                java,
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath,
-                BothExamples.class.getName(),
-                "kubeconfig",
-                webhook);
+    private ChildProcess startOperators(String classPath) {
+        var java = Command.of(Command.JAVA, "-XX:TieredStopAtLevel=1", "-cp", classPath);
+        return start("operators.log", java.with(BothExamples.class.getName(), "kubeconfig", webhook));
     }
 
-    private Process start(String log, String... command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(log).toFile())
-                .start();
+    private ChildProcess start(String log, Command command) {
+        var process = command.in(folder).log(folder.resolve(log)).start();
         processes.add(process);
         return process;
     }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.Programs;
 
 /**
@@ -34,7 +36,7 @@ class DiagnosticsPageE2E {
             "\"reason\":\"Reconciled\"", "ok\n", "holderIdentity: etcd-operator-", "last reconciled", "manager: ");
 
     private final SharedCluster shared;
-    private final List<Process> forwards = new ArrayList<>();
+    private final List<ChildProcess> forwards = new ArrayList<>();
 
     DiagnosticsPageE2E(SharedCluster shared) {
         this.shared = shared;
@@ -64,20 +66,20 @@ class DiagnosticsPageE2E {
     }
 
     /** Starts a script that ends with a port-forward, and returns the local port. */
-    private String forward(Kubectl kubectl, String script) throws IOException {
-        var builder = new ProcessBuilder("sh", "-c", script.replaceAll("(?m)^kubectl", "exec kubectl"));
-        builder.environment().put("KUBECONFIG", kubectl.kubeconfig().toString());
-        builder.environment().put("HOME", kubectl.folder().toString());
-        builder.environment().put("PATH", kubectl.program().getParent() + ":" + System.getenv("PATH"));
-        var process = builder.redirectErrorStream(true).start();
+    private String forward(Kubectl kubectl, String script) {
+        var process = Command.of("sh", "-c", script.replaceAll("(?m)^kubectl", "exec kubectl"))
+                .env("KUBECONFIG", kubectl.kubeconfig())
+                .env("HOME", kubectl.folder())
+                .env("PATH", kubectl.program().getParent() + ":" + System.getenv("PATH"))
+                .start();
         forwards.add(process);
-        String line = process.inputReader().readLine();
+        String line = process.awaitLine("");
         assertThat(line).as(script).startsWith(FORWARDING);
         return line.substring(FORWARDING.length(), line.indexOf(" ->"));
     }
 
     @AfterEach
     void stopForwarding() {
-        forwards.forEach(Process::destroyForcibly);
+        forwards.forEach(ChildProcess::close);
     }
 }

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.KubeApis;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 
@@ -94,14 +94,10 @@ class QuickstartE2E {
         return new Run(folder, network, "--pods", AddressPool.Range.IPV6 + "/112");
     }
 
-    private static boolean works(List<String> prefix) throws InterruptedException {
-        var command = new ArrayList<>(prefix);
-        command.add("true");
-        var trial =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    private static boolean works(List<String> prefix) {
         try {
-            return trial.start().waitFor() == 0;
-        } catch (IOException e) {
+            return Command.of(prefix, "true").run().exitCode() == 0;
+        } catch (UncheckedIOException e) {
             return false; // there is no such program
         }
     }
@@ -109,9 +105,7 @@ class QuickstartE2E {
     /** A run of the program, with a folder for temporary files of its own. */
     private static final class Run implements AutoCloseable {
         private final Path folder;
-        private final Path errors;
-        private final Process process;
-        private final Path output;
+        private final ChildProcess child;
         private final Set<ProcessHandle> seen = new HashSet<>();
         private int linesRead;
 
@@ -122,34 +116,27 @@ class QuickstartE2E {
         /** @param prefix the command that runs the program */
         Run(Path place, List<String> prefix, String... options) throws IOException {
             folder = Files.createDirectory(place.resolve("my tmp"));
-            errors = place.resolve("errors");
             var programs = BuildOutput.programs();
             var user = new OrdinaryUser(place);
-            var builder = new ProcessBuilder().directory(user.shareCheckout().toFile());
-            builder.environment()
-                    .putAll(user.shareEtcd(
-                            List.of(programs.etcd(), programs.otherEtcds().get(0))));
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            builder.environment().put("HOME", place.toString());
-            builder.environment().put("TMPDIR", folder.toString());
-            var command = new ArrayList<>(prefix);
-            command.addAll(user.handOver());
-            command.add("./quickstart");
-            command.addAll(List.of(options));
-            // into a file, because no deadline ends a read from a pipe
-            output = place.resolve("output");
-            process = builder.command(command)
-                    .redirectOutput(output.toFile())
-                    .redirectError(errors.toFile())
+            Path checkout = user.shareCheckout();
+            var etcds = user.shareEtcd(
+                    List.of(programs.etcd(), programs.otherEtcds().get(0)));
+            child = Command.of(prefix, user.handOver(), "./quickstart", options)
+                    .in(checkout)
+                    .env(etcds)
+                    .env("JAVA_HOME", System.getProperty("java.home"))
+                    .env("HOME", place)
+                    .env("TMPDIR", folder)
+                    .separateErrors()
                     .start();
         }
 
         /** Reads the output up to a line with this text. */
-        String await(String text) throws IOException, InterruptedException {
+        String await(String text) {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             boolean ended = false;
             while (!ended && System.nanoTime() - deadline < 0) {
-                ended = process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                ended = child.endsWithin(POLL);
                 List<String> lines = lines();
                 while (linesRead < lines.size()) {
                     String line = lines.get(linesRead++);
@@ -162,7 +149,7 @@ class QuickstartE2E {
                     "it has not printed: " + text + "\n" + String.join("\n", lines()) + "\n" + errorOutput());
         }
 
-        void assertNoWriteLost() throws IOException {
+        void assertNoWriteLost() {
             List<String> lines = lines();
             assertThat(lines).anyMatch(line -> line.contains("Upgrade under load: "));
             assertThat(lines)
@@ -172,30 +159,25 @@ class QuickstartE2E {
         }
 
         void seeProcesses() {
-            assertThat(process.info().user()).isNotEqualTo(Optional.of("root"));
-            process.descendants().forEach(seen::add);
+            assertThat(child.process().info().user()).isNotEqualTo(Optional.of("root"));
+            child.process().descendants().forEach(seen::add);
             assertThat(seen).as("the operator and etcd run").hasSizeGreaterThan(2);
         }
 
         void interrupt() {
-            Signals.send("INT", process.pid());
+            Command.signal("INT", child.process().pid());
         }
 
-        String exitCode() throws IOException, InterruptedException {
-            assertThat(process.waitFor(EXIT.toSeconds(), TimeUnit.SECONDS))
-                    .as("it has ended, after %s", lines())
-                    .isTrue();
-            return String.valueOf(process.exitValue());
+        String exitCode() {
+            return String.valueOf(child.awaitExit(EXIT).exitCode());
         }
 
-        /** The lines that are complete. */
-        List<String> lines() throws IOException {
-            var text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        List<String> lines() {
+            return child.lines();
         }
 
-        String errorOutput() throws IOException {
-            return Files.readString(errors);
+        String errorOutput() {
+            return child.errors();
         }
 
         void assertNothingLeft() throws IOException {
@@ -209,7 +191,7 @@ class QuickstartE2E {
 
         @Override
         public void close() {
-            process.destroyForcibly().onExit().join();
+            child.close();
         }
     }
 }

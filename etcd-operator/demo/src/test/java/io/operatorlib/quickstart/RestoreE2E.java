@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Command;
 
 /**
  * The recovery of a cluster of real etcd that has lost its quorum for good: {@code -Doperatorlib.recoveries=50} for more seeds. A
@@ -119,10 +120,10 @@ class RestoreE2E {
             awaitWrites(random);
             if (survivorLags) {
                 killed.add(EtcdAdmin.process(survivor)); // it restarts on its data, without what its sockets held
-                Signals.send("STOP", killed.get(2).pid());
+                Command.signal("STOP", killed.get(2).pid());
                 awaitWrites(random);
             }
-            killed.forEach(process -> Signals.send("STOP", process.pid()));
+            killed.forEach(process -> Command.signal("STOP", process.pid()));
             lost.forEach(admin::loseData);
             killed.forEach(ProcessHandle::destroyForcibly);
         } finally {

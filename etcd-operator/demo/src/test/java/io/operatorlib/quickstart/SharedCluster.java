@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import testsupport.Command;
 
 /** A local cluster with the operator, shared by all tests of a run. Each test has a namespace of its own. */
 public final class SharedCluster implements AutoCloseable {
@@ -75,7 +76,7 @@ public final class SharedCluster implements AutoCloseable {
                 .descendants()
                 .filter(process -> process.info().commandLine().orElse("").contains(LocalPrograms.OPERATOR))
                 .filter(process -> process.children().findAny().isEmpty())
-                .forEach(process -> Signals.send("QUIT", process.pid()));
+                .forEach(process -> Command.signal("QUIT", process.pid()));
         Await.pause(Duration.ofSeconds(1));
         var words = new StringBuilder();
         client().list(ListQuery.all(BuiltInKinds.of(V1Pod.class)).in("etcd-operator"), pod -> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.quickstart.histories.ArchivedOperator;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** The operator as the chart installs it for some namespaces, one of which has been deleted since. */
@@ -49,18 +49,12 @@ class SomeNamespacesE2E {
         }
     }
 
-    private static String chart() throws Exception {
-        var helm = new ProcessBuilder(
-                        Programs.helm().toString(),
-                        "template",
-                        Checkout.file("etcd-operator/deploy/chart").toString(),
-                        "--namespace=etcd-operator",
-                        "--include-crds",
-                        "--set=createNamespace=true,replicas=1,watchNamespaces={deleted,shop}")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String manifest = new String(helm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(helm.waitFor()).isZero();
-        return manifest;
+    private static String chart() {
+        return Command.of(Programs.helm(), "template", Checkout.file("etcd-operator/deploy/chart"))
+                .with("--namespace=etcd-operator", "--include-crds")
+                .with("--set=createNamespace=true,replicas=1,watchNamespaces={deleted,shop}")
+                .inheritErrors()
+                .run()
+                .successful();
     }
 }

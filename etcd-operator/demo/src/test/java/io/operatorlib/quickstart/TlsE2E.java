@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** Encrypted clusters of real etcd, and an application with the certificate that the operator issues for it. */
@@ -138,14 +139,10 @@ class TlsE2E {
     void aClusterWithUsersAndASecretLikeCertManagersIsBackedUpAndRestoredFromAMember(@TempDir Path folder)
             throws Exception {
         Programs.onPath("openssl");
-        int made = new ProcessBuilder(
-                        "bash", "-c", CERT_MANAGER, "issue", admin.key("db").namespace())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
-                .start()
-                .waitFor();
-        assertThat(made).as("the exit code of openssl").isZero();
+        Command.of("bash", "-c", CERT_MANAGER, "issue", admin.key("db").namespace())
+                .in(folder)
+                .run()
+                .successful();
         String key = Files.readString(folder.resolve("tls.key"));
         assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY");
         admin.apply(EtcdAdmin.cluster("db", 2, shared.newestEtcd())

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 
 /** Whole searches, on an operator that opens an external account for the ConfigMap {@code order}, and then notes that. */
 class CrashTestsIT {
@@ -285,23 +286,11 @@ class CrashTestsIT {
     @Test
     void aSignalEndsTheRunsAndDeletesTheirFiles() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        Process jvm = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Endless.class.getName())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        try (var output = jvm.inputReader()) {
-            assertThat(output.lines().anyMatch(line -> line.startsWith("started")))
-                    .isTrue();
-            jvm.destroy();
-            assertThat(jvm.waitFor()).isNotZero();
-        } finally {
-            jvm.destroyForcibly();
+        try (var jvm = Command.java(Endless.class, "-Djava.io.tmpdir=" + temporary)
+                .in(folder)
+                .start()) {
+            jvm.awaitLine("started");
+            assertThat(jvm.terminate().awaitExit().exitCode()).isNotZero();
         }
         assertThat(temporary).isEmptyDirectory();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
 import io.operatorlib.internal.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** The real kubectl and the reader find the same objects in a file. kubectl needs no server for that. */
@@ -27,22 +27,12 @@ class YamlWithKubectlIT {
 
     private List<JsonObject> kubectl(String text) throws Exception {
         Path file = Files.writeString(folder.resolve("in.yaml"), text);
-        Path errors = folder.resolve("errors");
         // removing a label that no object has prints the objects unchanged
-        var builder = new ProcessBuilder(
-                        Programs.kubernetes().resolve("kubectl").toString(),
-                        "label",
-                        "--local",
-                        "-f",
-                        file.toString(),
-                        "none-",
-                        "-o",
-                        "json")
-                .redirectError(errors.toFile());
-        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
-        Process process = builder.start();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(Files.readString(errors)).isZero();
+        String out = Command.of(Programs.kubectl(), "label", "--local", "-f", file, "none-", "-o", "json")
+                .env("KUBECONFIG", folder.resolve("none"))
+                .separateErrors()
+                .run()
+                .successful();
         var objects = new ArrayList<JsonObject>();
         new JsonStreamParser(out.replaceAll("(?m)^label \"none\" not found\\.$", "")).forEachRemaining(printed -> {
             JsonObject object = printed.getAsJsonObject();

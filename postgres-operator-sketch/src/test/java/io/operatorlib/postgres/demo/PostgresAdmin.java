@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import testsupport.Command;
 
 /** What the demo's people can do and see: an administrator at a Kubernetes API, and a shell on the machine. */
 final class PostgresAdmin {
@@ -214,12 +215,11 @@ final class PostgresAdmin {
     }
 
     /** Sends a signal to all processes of an instance. */
-    static void signal(String name, String instance) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of("kill", "-" + name));
-        ProcessHandle.allProcesses()
+    static void signal(String name, String instance) {
+        var pids = ProcessHandle.allProcesses()
                 .filter(process -> variables(process).contains("POD_NAME=" + instance + "\0"))
-                .forEach(process -> command.add(String.valueOf(process.pid())));
-        new ProcessBuilder(command).start().waitFor();
+                .map(ProcessHandle::pid);
+        Command.signal(name, pids.toList());
     }
 
     private static String variables(ProcessHandle process) {

@@ -5,16 +5,14 @@ import io.operatorlib.crashtest.internal.cli.CrashTest;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.cluster.process.Folders;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import testsupport.Command;
 
 /**
  * The CPU time of the same trials of the same JOSDK operator, from JUnit and by the command. Each way runs in a new JVM,
@@ -77,35 +75,20 @@ public final class CrashTestCost {
     }
 
     private static List<String> java(Class<?> main) {
-        var command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(Work.OPTIONS);
-        Collections.addAll(command, "-cp", System.getProperty("java.class.path"), main.getName());
-        return command;
+        return Command.of(Command.JAVA, Work.OPTIONS, "-cp", System.getProperty("java.class.path"), main.getName())
+                .words();
     }
 
     /** Prints a row, and returns the seconds of a trial. */
-    private static double measure(String way, List<String> command, Path folder)
-            throws IOException, InterruptedException {
+    private static double measure(String way, List<String> command, Path folder) throws IOException {
         double before = cpuSeconds(ProcessHandle.current());
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        var output = new StringBuilder();
-        double preparation = 0;
-        int trials = 0;
-        try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                output.append(line).append('\n');
-                Matcher planned = PLANNED.matcher(line);
-                if (planned.find()) {
-                    preparation = cpuSeconds(process.toHandle());
-                    trials = Integer.parseInt(planned.group(1));
-                }
-            }
-        }
-        if (process.waitFor() != 0 || output.indexOf("(" + trials + " passed)") < 0) {
+        var tool = Command.of(command).in(folder).start();
+        tool.await(() -> PLANNED.matcher(tool.output()).find());
+        double preparation = cpuSeconds(tool.process().toHandle());
+        String output = tool.awaitExit().successful();
+        int trials = Integer.parseInt(
+                PLANNED.matcher(output).results().findFirst().orElseThrow().group(1));
+        if (!output.contains("(" + trials + " passed)")) {
             throw new IllegalStateException("not all trials passed, so the times are not comparable:\n" + output);
         }
         double each = (cpuSeconds(ProcessHandle.current()) - before - preparation) / trials;

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import testsupport.Command;
 
 /** One of the operators, in a JVM of its own. */
 final class OperatorProcess implements AutoCloseable {
@@ -22,7 +22,7 @@ final class OperatorProcess implements AutoCloseable {
 
     /** Jars of the measurements themselves, and of the API server's double. */
     private static final Pattern TOOLS = Pattern.compile(
-            "operator-lib-testing|/dev/cel/|/antlr4|/re2j/|threeten|/jmh|jopt-simple|commons-math3|junit");
+            "operator-lib-testing|/dev/cel/|/antlr4|/re2j/|threeten|/jmh|jopt-simple|commons-math3|junit|test-support");
 
     private static final Pattern UNUSED =
             Pattern.compile("client-java-extended|client-java-proto|client-java-api-fluent");
@@ -32,13 +32,11 @@ final class OperatorProcess implements AutoCloseable {
 
     OperatorProcess(Class<?> program, List<String> options, Path kubeconfig, Path folder) throws IOException {
         out = folder.resolve(program.getSimpleName() + ".log");
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options);
-        command.addAll(List.of("-cp", classPath(), program.getName()));
-        var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(out.toFile());
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
-        process = builder.start();
+        process = Command.of(Command.JAVA, options, "-cp", classPath(), program.getName())
+                .log(out)
+                .env("KUBECONFIG", kubeconfig)
+                .start()
+                .process();
     }
 
     /** What it would have on its class path alone: each jar costs memory, though nothing is loaded from it. */
@@ -94,11 +92,6 @@ final class OperatorProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
-        try {
-            process.waitFor(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        process.destroyForcibly().onExit().join();
     }
 }

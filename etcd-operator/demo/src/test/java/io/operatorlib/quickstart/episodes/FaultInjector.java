@@ -1,7 +1,6 @@
 package io.operatorlib.quickstart.episodes;
 
 import io.operatorlib.quickstart.EtcdAdmin;
-import io.operatorlib.quickstart.Signals;
 import io.operatorlib.testing.apiproxy.Requests;
 import io.operatorlib.testing.apiproxy.Rule;
 import io.operatorlib.testing.apiserver.Call;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import testsupport.Command;
 
 /** Injects faults into one etcd cluster, and into its operator. */
 final class FaultInjector {
@@ -86,8 +86,8 @@ final class FaultInjector {
                 yield () -> true;
             }
             case STOP -> {
-                Signals.send("STOP", one.process().pid());
-                yield ended(() -> Signals.send("CONT", one.process().pid()));
+                Command.signal("STOP", one.process().pid());
+                yield ended(() -> Command.signal("CONT", one.process().pid()));
             }
             case FULL -> fill(one.pod());
             case CUT -> between(one.party(), other.party(), Traffic.CUT);

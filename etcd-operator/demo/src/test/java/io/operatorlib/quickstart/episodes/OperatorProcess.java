@@ -1,13 +1,12 @@
 package io.operatorlib.quickstart.episodes;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import testsupport.Command;
 import testsupport.Loopback;
 
 /** The operator as a process of this machine, in no pod, and restarted whenever it ends. */
@@ -54,26 +53,22 @@ final class OperatorProcess implements AutoCloseable {
                 started.waitFor();
                 Thread.sleep(PAUSE.toMillis());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private Process begin() throws IOException {
-        var builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
-        builder.environment()
-                .put(
-                        "KUBERNETES_SERVICE_HOST",
-                        "127.0.0.1"); // as in a pod, so that its webhook is registered with a Service
-        builder.environment().put("POD_IP", podIp);
-        builder.environment().put("POD_NAME", "etcd-operator-0");
-        builder.environment().put("POD_NAMESPACE", "etcd-operator");
-        return builder.start();
+    private Process begin() {
+        return Command.of(command)
+                .appendLog(log)
+                .env("KUBECONFIG", kubeconfig)
+                // as in a pod, so that its webhook is registered with a Service
+                .env("KUBERNETES_SERVICE_HOST", "127.0.0.1")
+                .env("POD_IP", podIp)
+                .env("POD_NAME", "etcd-operator-0")
+                .env("POD_NAMESPACE", "etcd-operator")
+                .start()
+                .process();
     }
 
     /** Its process, if there is one now. */

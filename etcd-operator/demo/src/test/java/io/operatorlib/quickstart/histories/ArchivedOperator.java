@@ -3,7 +3,6 @@ package io.operatorlib.quickstart.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Suppliers;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemoryTempDir;
 import io.operatorlib.quickstart.ObjectStore;
@@ -21,8 +20,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.spi.ToolProvider;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /**
  * The operator of the last build as one folder with a class archive, like its image. The tests start it for every Job, and
@@ -102,28 +103,16 @@ public final class ArchivedOperator {
                 LocalPrograms.OPERATOR);
     }
 
-    private static void train(Path folder, List<String> operator, ObjectStore store, String host)
-            throws IOException, InterruptedException {
+    private static void train(Path folder, List<String> operator, ObjectStore store, String host) {
         String url = "http://" + host + ":2379";
-        var etcd = new ProcessBuilder(
-                        Programs.etcd(6) + "/etcd",
-                        "--data-dir=" + folder.resolve("training"),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=http://" + host + ":2380")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            Await.until("etcd listens", () -> ObjectStore.listens(host, 2379));
-            var command = new ArrayList<>(operator);
-            command.addAll(List.of("snapshot", "save", "--cluster=training/db", "--endpoints=" + url, "--keep=1"));
-            command.addAll(List.of("--target=s3://backups", "--s3-endpoint=" + store.url()));
-            var log = folder.resolve("training.log");
-            var save = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-            save.environment().putAll(ObjectStore.CREDENTIALS);
-            assertThat(save.start().waitFor()).as(Files.readString(log)).isZero();
-        } finally {
-            etcd.destroyForcibly().waitFor();
+        try (var etcd = Servers.etcd(Programs.etcd(6).resolve("etcd"), "default", host, folder.resolve("training"))
+                .start()) {
+            etcd.await(() -> Servers.listens(host, 2379));
+            Command.of(operator, "snapshot", "save", "--cluster=training/db", "--endpoints=" + url, "--keep=1")
+                    .with("--target=s3://backups", "--s3-endpoint=" + store.url())
+                    .env(Servers.S3_CREDENTIALS)
+                    .run()
+                    .successful();
         }
     }
 }

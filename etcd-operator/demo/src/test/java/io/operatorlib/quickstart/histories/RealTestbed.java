@@ -9,7 +9,6 @@ import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.MemberAccess;
-import io.operatorlib.quickstart.Signals;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import testsupport.Command;
 
 /** A namespace with real etcd, whose processes run on this machine. The client uses etcd's JSON gateway, without TLS or a login. */
 public final class RealTestbed implements Testbed, AutoCloseable {
@@ -164,10 +164,10 @@ public final class RealTestbed implements Testbed, AutoCloseable {
     @Override
     public Runnable freeze(JsonObject pod) {
         var process = EtcdAdmin.process(Json.key(pod).name());
-        Signals.send("STOP", process.pid());
+        Command.signal("STOP", process.pid());
         return () -> {
             if (process.isAlive()) {
-                Signals.send("CONT", process.pid());
+                Command.signal("CONT", process.pid());
             }
         };
     }

@@ -12,7 +12,6 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.quickstart.Await;
-import io.operatorlib.quickstart.ObjectStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import testsupport.Checkout;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /**
  * A process of a real Prometheus with the shipped configuration and rules. Debian builds it without the discovery of pods, so
@@ -41,7 +43,7 @@ final class Prometheus implements AutoCloseable {
     static final Path FILES = Checkout.file("etcd-operator/deploy/chart/monitoring");
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Process process;
+    private final ChildProcess process;
     private final String address;
 
     Prometheus(KubeClient cluster, Path folder) throws IOException {
@@ -58,21 +60,12 @@ final class Prometheus implements AutoCloseable {
         }
         int port = freePort();
         address = "127.0.0.1:" + port;
-        Path log = folder.resolve("prometheus.log");
-        process = new ProcessBuilder(
-                        Programs.prometheus().toString(),
-                        "--config.file=" + Files.writeString(folder.resolve("prometheus.json"), config.toString()),
-                        "--storage.tsdb.path=" + folder.resolve("samples"),
-                        "--web.listen-address=" + address)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        Await.until(
-                "Prometheus is ready",
-                () -> !process.isAlive()
-                        || (ObjectStore.listens("127.0.0.1", port)
-                                && get("/-/ready").statusCode() == 200));
-        assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+        process = Command.of(Programs.prometheus())
+                .with("--config.file=" + Files.writeString(folder.resolve("prometheus.json"), config.toString()))
+                .with("--storage.tsdb.path=" + folder.resolve("samples"), "--web.listen-address=" + address)
+                .start()
+                .await(() -> Servers.listens("127.0.0.1", port));
+        Await.until("Prometheus is ready", () -> get("/-/ready").statusCode() == 200, process::output);
     }
 
     static JsonObject read(String file) throws IOException {
@@ -150,6 +143,6 @@ final class Prometheus implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

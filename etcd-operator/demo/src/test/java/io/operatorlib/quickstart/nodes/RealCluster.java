@@ -13,7 +13,6 @@ import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.cluster.Kubectl;
 import io.operatorlib.testing.cluster.process.Folders;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import testsupport.Checkout;
+import testsupport.Command;
 
 /**
  * A real Kubernetes cluster of three nodes on this machine, with the images of the operator and etcd on every node, and an audit
@@ -138,7 +138,7 @@ final class RealCluster implements AutoCloseable {
     static Path busyboxImage(Path scripts, Path folder) throws IOException {
         Path archive = folder.resolve("busybox.tar");
         var arguments = new ArrayList<>(List.of("docker.io/library/busybox:1", archive.toString()));
-        String program = output(new ProcessBuilder("sh", "-c", "command -v busybox"));
+        String program = output(Command.of("sh", "-c", "command -v busybox"));
         for (String name : List.of("sh", "echo", "cat", "sleep", "mkdir", "wc", "httpd")) {
             arguments.add("/bin/" + name + "=" + program);
         }
@@ -265,41 +265,20 @@ final class RealCluster implements AutoCloseable {
     }
 
     private void cluster(String verb, String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(scripts.resolve("cluster").toString(), verb, folder.toString()));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command);
-        builder.environment().put("KUBEBUILDER_ASSETS", programs.toString());
-        output(builder);
+        output(Command.of(scripts.resolve("cluster"), verb, folder, arguments).env("KUBEBUILDER_ASSETS", programs));
     }
 
     private static String script(Path script, String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(script.toString()));
-        command.addAll(List.of(arguments));
-        return output(new ProcessBuilder(command));
+        return output(Command.of(script, arguments));
     }
 
-    /** The standard output of a script. It goes through a file, because child processes may keep a pipe open. */
-    private static String output(ProcessBuilder builder) throws IOException {
-        Path words = Files.createTempFile("script", ".out");
-        Path errors = Files.createTempFile("script", ".err");
-        try {
-            var process = builder.redirectOutput(words.toFile())
-                    .redirectError(errors.toFile())
-                    .start();
-            int code = process.waitFor();
-            String output = Files.readString(words, StandardCharsets.UTF_8).strip();
-            if (code != 0) {
-                throw new IllegalStateException(
-                        builder.command() + " ended with " + code + ": " + Files.readString(errors) + output);
-            }
-            return output;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        } finally {
-            Files.delete(words);
-            Files.delete(errors);
+    private static String output(Command script) {
+        var ended = script.separateErrors().run();
+        if (ended.exitCode() != 0) {
+            throw new IllegalStateException(
+                    script.words() + " ended with " + ended.exitCode() + ": " + ended.errors() + ended.output());
         }
+        return ended.output().strip();
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.OnCluster;
-import io.operatorlib.quickstart.Signals;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import testsupport.Command;
 
 /** The undo of a restore on three real nodes, each with its own local volumes. */
 class UndoNightly {
@@ -53,7 +53,7 @@ class UndoNightly {
                 Await.until("an application writes", () -> writer.acknowledged() > WRITES);
                 cordon(admin, late, true); // the restored member needs a kubelet that runs
                 restore(admin, "back", "member: " + leader);
-                kubelets.forEach(kubelet -> Signals.send("STOP", kubelet));
+                kubelets.forEach(kubelet -> Command.signal("STOP", kubelet));
                 try {
                     Await.until(
                             "the leader has stopped",
@@ -61,7 +61,7 @@ class UndoNightly {
                     long withLeader = writer.acknowledged();
                     Await.until("the followers go on", () -> writer.acknowledged() > withLeader + WRITES);
                 } finally {
-                    kubelets.forEach(kubelet -> Signals.send("CONT", kubelet));
+                    kubelets.forEach(kubelet -> Command.signal("CONT", kubelet));
                 }
                 cordon(admin, late, false);
                 awaitRestore(admin, "back");

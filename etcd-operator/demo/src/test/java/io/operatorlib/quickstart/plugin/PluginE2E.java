@@ -7,7 +7,6 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.SharedCluster;
-import io.operatorlib.quickstart.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** {@code kubectl etcd} as it is shipped, with real kubectl and real etcd that requires TLS and users. */
@@ -71,9 +71,9 @@ class PluginE2E {
         Await.until(
                 "the restore begins",
                 () -> interrupted.err().contains("Created")
-                        || !interrupted.process().isAlive());
+                        || !interrupted.child().process().isAlive());
         assertThat(interrupted.err()).contains("Created", snapshot);
-        Signals.send("INT", interrupted.process().pid());
+        Command.signal("INT", interrupted.child().process().pid());
         assertThat(interrupted.expect(130).err()).contains("goes on", "kubectl delete etcdrestore db-restore-");
         assertThat(user.start("restore db --yes").expect(0).err()).contains("already under way");
         assertThat(contents(user)).containsExactly("first", "piped");

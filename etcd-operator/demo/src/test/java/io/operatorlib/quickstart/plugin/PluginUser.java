@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /**
  * A user who runs {@code kubectl etcd} without a terminal.
@@ -22,21 +20,21 @@ public record PluginUser(List<Path> programs, Path kubeconfig, String namespace,
     public static final String PASSWORD = "r00t:\"pass\" word";
 
     /** A command that has been started. */
-    public record Run(Process process, Path outFile, Path errFile) {
+    public record Run(ChildProcess child) {
         public String out() {
-            return read(outFile);
+            return child.output();
         }
 
         public String err() {
-            return read(errFile);
+            return child.errors();
         }
 
         public int exitCode() {
             try {
-                Await.until("the command ends", () -> !process.isAlive(), this::err);
-                return process.exitValue();
+                Await.until("the command ends", () -> !child.process().isAlive(), this::err);
+                return child.exitCode();
             } finally {
-                process.destroy();
+                child.terminate();
             }
         }
 
@@ -44,14 +42,6 @@ public record PluginUser(List<Path> programs, Path kubeconfig, String namespace,
             assertThat(exitCode()).as("%s%s", err(), out()).isEqualTo(exitCode);
             System.out.print(err() + out());
             return this;
-        }
-
-        private static String read(Path file) {
-            try {
-                return Files.readString(file);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
     }
 
@@ -101,30 +91,18 @@ public record PluginUser(List<Path> programs, Path kubeconfig, String namespace,
     }
 
     public Run kubectl(String words, String input) {
+        String path = programs.stream().map(folder -> folder + ":").collect(Collectors.joining())
+                + BuildOutput.file("etcd-operator/kubectl-etcd") + ":" + System.getenv("PATH");
         // a build in the background ignores SIGINT, and its children inherit that
-        var command = new ArrayList<>(List.of("env", "--default-signal=INT", "kubectl"));
-        command.addAll(List.of(words.split(" ")));
-        try {
-            Path out = Files.createTempFile(home, "out", "");
-            Path err = Files.createTempFile(home, "err", "");
-            var builder = new ProcessBuilder(command)
-                    .directory(home.toFile())
-                    .redirectInput(Files.writeString(Files.createTempFile(home, "in", ""), input)
-                            .toFile())
-                    .redirectOutput(out.toFile())
-                    .redirectError(err.toFile());
-            builder.environment().put("KUBECONFIG", kubeconfig.toString());
-            builder.environment().put("HOME", home.toString());
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            builder.environment()
-                    .put(
-                            "PATH",
-                            programs.stream().map(folder -> folder + ":").collect(Collectors.joining())
-                                    + BuildOutput.file("etcd-operator/kubectl-etcd") + ":" + System.getenv("PATH"));
-            return new Run(builder.start(), out, err);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Run(Command.of("env", "--default-signal=INT", "kubectl", words.split(" "))
+                .in(home)
+                .input(input)
+                .separateErrors()
+                .env("KUBECONFIG", kubeconfig)
+                .env("HOME", home)
+                .env("JAVA_HOME", System.getProperty("java.home"))
+                .env("PATH", path)
+                .start());
     }
 
     public void awaitHealth(EtcdAdmin admin, String cluster, int size) {

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.releases;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Closer;
 import com.google.gson.JsonObject;
@@ -29,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 
@@ -107,26 +107,16 @@ final class ClusterOfReleases implements AutoCloseable {
     }
 
     /** Runs commands in the checkout of a release, and returns their output. */
-    String run(Release release, String commands) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
-        var shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands)
-                .directory(release.checkout().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        shell.environment().clear();
-        shell.environment()
-                .putAll(Map.of(
-                        "PATH",
-                        path,
-                        "HOME",
-                        folder.toString(),
-                        "KUBECONFIG",
-                        kubeconfig.toString(),
-                        "IMAGE",
-                        release.image()));
-        int exitCode = shell.start().waitFor();
-        assertThat(exitCode).as("%s%n%s", commands, Files.readString(output)).isZero();
-        return Files.readString(output);
+    String run(Release release, String commands) {
+        return Command.of("bash", "-euo", "pipefail", "-c", commands)
+                .in(release.checkout())
+                .clearEnv()
+                .env("PATH", path)
+                .env("HOME", folder)
+                .env("KUBECONFIG", kubeconfig)
+                .env("IMAGE", release.image())
+                .run()
+                .successful();
     }
 
     JsonObject get(String resource) {

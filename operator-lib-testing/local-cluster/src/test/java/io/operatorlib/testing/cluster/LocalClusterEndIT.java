@@ -3,9 +3,7 @@ package io.operatorlib.testing.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.RealScheduler;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /** However the local cluster's program ends, no process is left. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -23,39 +23,26 @@ class LocalClusterEndIT {
 
     @Test
     void killMinusNineOfTheProgramLeavesNoProcess(@TempDir Path folder) throws Exception {
-        Process program = program(folder, "left-by-kill");
+        var program = program(folder, "left-by-kill");
         assertThat(processes("left-by-kill")).isNotEmpty();
-        program.destroyForcibly().waitFor();
+        program.process().destroyForcibly().waitFor();
         awaitNone("left-by-kill");
     }
 
     @Test
     void sigtermEndsTheProgramWithItsProcessesAndFiles(@TempDir Path folder) throws Exception {
-        Process program = program(folder, "left-by-term");
-        program.destroy();
-        program.waitFor();
+        program(folder, "left-by-term").terminate().awaitExit();
         awaitNone("left-by-term");
         assertThat(Files.exists(folder.resolve("left-by-term"))).isFalse();
     }
 
     /** Starts the program with a pod whose processes bear a mark, and waits until they run. */
-    private static Process program(Path folder, String mark) throws Exception {
-        Process program = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Doperatorlib.log=OFF",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        MarkedCluster.class.getName(),
-                        folder.resolve(mark).toString(),
-                        mark))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+    private static ChildProcess program(Path folder, String mark) {
+        var program = Command.java(MarkedCluster.class, "-Doperatorlib.log=OFF")
+                .with(folder.resolve(mark), mark)
+                .inheritErrors()
                 .start();
-        var out = new BufferedReader(new InputStreamReader(program.getInputStream(), StandardCharsets.UTF_8));
-        for (String line = out.readLine(); !"running".equals(line); line = out.readLine()) {
-            assertThat(line).as("the program ended").isNotNull();
-        }
-        return program;
+        return program.await(() -> program.lines().contains("running"));
     }
 
     private static void awaitNone(String mark) throws InterruptedException, IOException {

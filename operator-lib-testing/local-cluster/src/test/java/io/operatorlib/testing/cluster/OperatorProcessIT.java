@@ -11,13 +11,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /** {@code Operator.run} is the program of a process: from its environment to its last signal. */
 class OperatorProcessIT {
@@ -36,59 +36,30 @@ class OperatorProcessIT {
 
     @Test
     void itWorksServesItsHealthAndEndsInOrderWhenItIsAsked() throws Exception {
-        try (var trial = new ClusterTrial(folder.resolve("cluster"))) {
-            var operator = start(trial.cluster.kubeconfig().toString());
-            try {
-                trial.await(() -> says("/readyz").filter(code -> code == 200), this::output);
-                greet(trial);
-                trial.await(
-                        V1ConfigMap.class, "hello-page", page -> page.toString().contains("\"text\":\"hi\""));
-                assertThat(says("/healthz")).contains(200);
-                assertThat(says("/metrics")).contains(200);
-                operator.destroy();
-                assertThat(operator.waitFor(30, TimeUnit.SECONDS)).as(output()).isTrue();
-                assertThat(operator.exitValue()).isEqualTo(SIGTERM);
-                assertThat(output()).contains("in_order=true").doesNotContain("Exception");
-            } finally {
-                operator.destroyForcibly();
-            }
+        try (var trial = new ClusterTrial(folder.resolve("cluster"));
+                var operator = start(trial.cluster.kubeconfig())) {
+            trial.await(() -> says("/readyz").filter(code -> code == 200), operator::output);
+            greet(trial);
+            trial.await(V1ConfigMap.class, "hello-page", page -> page.toString().contains("\"text\":\"hi\""));
+            assertThat(says("/healthz")).contains(200);
+            assertThat(says("/metrics")).contains(200);
+            operator.terminate().awaitExit(Duration.ofSeconds(30));
+            assertThat(operator.expect(SIGTERM)).contains("in_order=true").doesNotContain("Exception");
         }
     }
 
     @Test
     void withoutAClusterItEndsAndSaysWhatIsMissing() throws Exception {
-        var operator = start(folder.resolve("none").toString());
-        try {
-            assertThat(operator.waitFor(30, TimeUnit.SECONDS)).as(output()).isTrue();
-            assertThat(operator.exitValue()).isEqualTo(1);
-            assertThat(output()).contains(folder.resolve("none").toString());
-        } finally {
-            operator.destroyForcibly();
-        }
+        var operator = start(folder.resolve("none")).awaitExit(Duration.ofSeconds(30));
+        assertThat(operator.expect(1)).contains(folder.resolve("none").toString());
     }
 
-    private Process start(String kubeconfig) throws IOException {
-        var builder = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Doperatorlib.log=INFO",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Greeter.class.getName(),
-                        String.valueOf(port)))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output").toFile());
-        builder.environment().put("KUBECONFIG", kubeconfig);
-        builder.environment().put("POD_IP", "127.0.0.1");
-        return builder.start();
-    }
-
-    private String output() {
-        try {
-            return Files.readString(folder.resolve("output"));
-        } catch (IOException e) {
-            return e.toString();
-        }
+    private ChildProcess start(Path kubeconfig) {
+        return Command.java(Greeter.class, "-Doperatorlib.log=INFO")
+                .with(port)
+                .env("KUBECONFIG", kubeconfig)
+                .env("POD_IP", "127.0.0.1")
+                .start();
     }
 
     /** What the operator's own server answers; empty where nobody listens. */

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
@@ -170,25 +170,15 @@ class RestrictedMachinesIT {
     }
 
     /** The output of a script, and its exit code in brackets. */
-    private String run(List<String> prefix, String script) throws IOException, InterruptedException {
-        var command = new ArrayList<>(prefix);
-        command.addAll(List.of("sh", "-ec", script));
-        Path output = folder.resolve("output");
-        var builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().put("HOME", folder.toString());
-        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        builder.environment()
-                .put("PATH", folder + ":" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
-        Process process = builder.start();
-        try {
-            boolean ended = process.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS);
-            return Files.readString(output) + "[" + (ended ? process.exitValue() : "no end") + "]";
-        } finally {
-            process.destroyForcibly();
-        }
+    private String run(List<String> prefix, String script) {
+        var shell = Command.of(prefix, "sh", "-ec", script)
+                .in(folder)
+                .log(folder.resolve("output"))
+                .env("HOME", folder)
+                .env("KUBECONFIG", folder.resolve("none"))
+                .env("CLASSPATH", System.getProperty("java.class.path"))
+                .env("PATH", folder + ":" + Command.JAVA.getParent() + ":" + System.getenv("PATH"))
+                .run(DEADLINE);
+        return shell.output() + "[" + shell.exitCode() + "]";
     }
 }

@@ -17,7 +17,6 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarOutputStream;
@@ -25,6 +24,7 @@ import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 
 class ClassArchiveIT {
     private final Path app;
@@ -119,13 +119,10 @@ class ClassArchiveIT {
         assertThat(app.resolve("operator.args")).content().doesNotContain(Training.PROPERTY);
 
         assertThat(app.resolve("classes.lst")).content().contains("$LoadedByReconcile");
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process operator = new ProcessBuilder(
-                        java, "-Xshare:on", "-verbose:class", "-javaagent:" + agent(), "@operator.args", "crds")
-                .directory(Files.move(app, app.resolveSibling("moved")).toFile())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(new String(operator.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        var operator = Command.of(Command.JAVA, "-Xshare:on", "-verbose:class", "-javaagent:" + agent())
+                .with("@operator.args", "crds")
+                .in(Files.move(app, app.resolveSibling("moved")));
+        assertThat(operator.run().output())
                 .contains("io.operatorlib.Operator source: shared objects file", "name: notes.example.com");
     }
 

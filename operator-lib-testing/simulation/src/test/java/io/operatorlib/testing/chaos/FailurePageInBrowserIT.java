@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** Opens the timeline of a failure in Chromium and uses it like a person. */
@@ -105,19 +105,12 @@ class FailurePageInBrowserIT {
         }
     }
 
-    private static String dom(Path browser, Path page, Path folder) throws IOException {
-        var command = new ArrayList<>(List.of(
-                browser.toString(),
-                "--headless",
-                "--no-sandbox", // a build may run as root
-                "--disable-gpu",
-                "--user-data-dir=" + folder.resolve("profile"),
-                "--window-size=1400,900",
-                "--dump-dom",
-                page.toUri().toString()));
-        var process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private static String dom(Path browser, Path page, Path folder) {
+        return Command.of(browser, "--headless", "--no-sandbox") // a build may run as root
+                .with("--disable-gpu", "--user-data-dir=" + folder.resolve("profile"), "--window-size=1400,900")
+                .with("--dump-dom", page.toUri())
+                .separateErrors()
+                .run()
+                .output();
     }
 }

@@ -17,21 +17,20 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** The retirement of a version on a real kube-apiserver, with kubectl, Helm and the garbage collector. */
 class RetiredVersionIT {
@@ -92,16 +91,11 @@ class RetiredVersionIT {
         }
 
         // started only now, because a running one remembers the removed version for up to 30 s
-        Process collector = command(
-                        Programs.kubernetes().resolve("kube-controller-manager"),
-                        "--kubeconfig=kubeconfig --controllers=garbagecollector --leader-elect=false --secure-port=0")
-                .redirectOutput(folder.resolve("collector.log").toFile())
+        var collector = Servers.controllerManager(folder.resolve("kubeconfig"), "garbagecollector")
                 .start();
-        try {
+        try (collector) {
             List.of("a", "kubectl", "helm").forEach(name -> client.delete(V2, key(name), DeleteOptions.DEFAULT));
             await(() -> assertThat(retirement.children()).isEmpty());
-        } finally {
-            collector.destroyForcibly().waitFor();
         }
     }
 
@@ -156,20 +150,13 @@ class RetiredVersionIT {
     }
 
     private void run(Path program, String arguments) throws Exception {
-        Process process = command(program, arguments).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-    }
-
-    private ProcessBuilder command(Path program, String arguments) throws IOException {
-        var words = new ArrayList<>(List.of(program.toString()));
-        words.addAll(List.of(arguments.split(" ")));
-        var builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("KUBECONFIG", folder.resolve("kubeconfig").toString());
-        // no command sees the served versions that an earlier one has cached
-        builder.environment()
-                .put("HOME", Files.createTempDirectory(folder, "home").toString());
-        return builder;
+        Command.of(program, arguments.split(" "))
+                .in(folder)
+                .env("KUBECONFIG", folder.resolve("kubeconfig"))
+                // no command sees the served versions that an earlier one has cached
+                .env("HOME", Files.createTempDirectory(folder, "home"))
+                .run()
+                .successful();
     }
 
     private void await(Runnable assertion) throws InterruptedException {

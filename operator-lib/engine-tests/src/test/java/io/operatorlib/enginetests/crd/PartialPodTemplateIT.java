@@ -8,7 +8,6 @@ import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** The merge of pod templates against that of {@code kubectl patch --local}, with all lists of a pod and their order. */
@@ -31,8 +31,7 @@ final class PartialPodTemplateIT {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void theResultIsThatOfAStrategicMergePatch(long seed, @TempDir Path folder)
-            throws IOException, InterruptedException {
+    void theResultIsThatOfAStrategicMergePatch(long seed, @TempDir Path folder) throws IOException {
         var random = new Random(seed);
         JsonObject own = new Templates(random, "own").template();
         JsonObject partial = new Templates(random, "user").template();
@@ -50,23 +49,11 @@ final class PartialPodTemplateIT {
                 Json.parse("{apiVersion: v1, kind: PodTemplate, metadata: {name: a}, template: " + own + "}")
                         .toString());
 
-        var kubectl = new ProcessBuilder(
-                        Programs.kubectl().toString(),
-                        "patch",
-                        "--local",
-                        "--kubeconfig=/dev/null",
-                        "--type=strategic",
-                        "-o",
-                        "json",
-                        "-f",
-                        file.toString(),
-                        "-p",
-                        "{\"template\":" + partial + "}")
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(kubectl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = Command.of(Programs.kubectl(), "patch", "--local", "--kubeconfig=/dev/null", "--type=strategic")
+                .with("-o", "json", "-f", file, "-p", "{\"template\":" + partial + "}")
+                .run()
+                .successful();
 
-        assertThat(kubectl.waitFor()).as(output).isZero();
         var merged = Codec.SHARED
                 .decode(PartialPodTemplate.class, partial)
                 .mergedOver(Codec.SHARED.decode(V1PodTemplateSpec.class, own));

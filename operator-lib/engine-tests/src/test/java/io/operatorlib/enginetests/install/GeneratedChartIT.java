@@ -16,7 +16,6 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** What Helm 3 and 4 render from a generated chart. */
@@ -38,15 +38,12 @@ class GeneratedChartIT {
         return List.of(Programs.helm(), Programs.helm4());
     }
 
-    private String run(Path helm, int exitCode, String arguments) throws Exception {
-        var command = new ArrayList<>(List.of(helm.toString()));
-        command.addAll(List.of(arguments.split(" ")));
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("KUBECONFIG", folder.resolve("none").toString());
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
-        return output;
+    private String run(Path helm, int exitCode, String arguments) {
+        return Command.of(helm, arguments.split(" "))
+                .in(folder)
+                .env("KUBECONFIG", folder.resolve("none"))
+                .run()
+                .expect(exitCode);
     }
 
     private void assertSame(Path helm, Operator operator, String ofHelm, String ofManifest) throws Exception {

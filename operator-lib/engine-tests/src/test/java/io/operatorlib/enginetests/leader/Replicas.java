@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import testsupport.Command;
 
 /** Processes of {@link WriterProgram}, each in a pod of its own and with a way to the server of its own. */
 final class Replicas implements AutoCloseable {
@@ -40,15 +41,7 @@ final class Replicas implements AutoCloseable {
         }
 
         void signal(String name) {
-            try {
-                new ProcessBuilder("kill", "-" + name, "" + process.pid())
-                        .start()
-                        .waitFor();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
+            Command.signal(name, process.pid());
         }
 
         boolean said(String words) {
@@ -71,19 +64,11 @@ final class Replicas implements AutoCloseable {
         var way = network.open(pod, SERVER, new InetSocketAddress(here, 0), new InetSocketAddress(here, site.port()));
         Path config = Files.writeString(dir.resolve(pod + ".kubeconfig"), site.kubeconfig(pod, way.getPort()));
         Path log = dir.resolve(pod + ".log");
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Doperatorlib.log=INFO",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WriterProgram.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().put("KUBECONFIG", config.toString());
-        builder.environment().put("POD_NAME", pod);
-        var replica = new Replica(pod, builder.start(), network, log);
+        var writer = Command.java(WriterProgram.class, "-Xmx128m", "-Doperatorlib.log=INFO")
+                .log(log)
+                .env("KUBECONFIG", config)
+                .env("POD_NAME", pod);
+        var replica = new Replica(pod, writer.start().process(), network, log);
         all.add(replica);
         return replica;
     }

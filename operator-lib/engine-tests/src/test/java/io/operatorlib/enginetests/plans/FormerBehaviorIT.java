@@ -18,10 +18,9 @@ import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import testsupport.Command;
 
 /** One program, with the meanings of either release. It needs a process of its own for its environment. */
 class FormerBehaviorIT {
@@ -56,14 +55,11 @@ class FormerBehaviorIT {
                 .doesNotContain("keys:");
     }
 
-    private static String run(String release) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var builder = new ProcessBuilder(
-                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Program.class.getName());
-        builder.environment().put("OPERATOR_LIB_COMPATIBILITY", release);
-        try (var output = builder.redirectErrorStream(true).start().getInputStream()) {
-            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    private static String run(String release) {
+        return Command.java(Program.class)
+                .env("OPERATOR_LIB_COMPATIBILITY", release)
+                .run()
+                .output();
     }
 
     static final class Account {

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** Generated programs on a real kube-apiserver with its controller manager. Each has its own namespaces and API group. */
 class GeneratedProgramsIT {
@@ -37,17 +38,10 @@ class GeneratedProgramsIT {
                 trials.add(() ->
                         Trial.run(server.api(), situation).map(found -> Trial.explain(seed, found) + REPLAY + seed));
             }
-            Process controllers = new ProcessBuilder(
-                            Programs.kubernetes()
-                                    .resolve("kube-controller-manager")
-                                    .toString(),
-                            "--kubeconfig=" + Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig()),
-                            "--controllers=garbagecollector,deployment,replicaset,statefulset,job,pvc-protection",
-                            "--kube-api-qps=200",
-                            "--leader-elect=false",
-                            "--secure-port=0")
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("controllers.log").toFile())
+            var controllers = Servers.controllerManager(
+                            Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig()),
+                            "garbagecollector,deployment,replicaset,statefulset,job,pvc-protection")
+                    .with("--kube-api-qps=200")
                     .start();
             var threads = Executors.newFixedThreadPool(AT_ONCE);
             try {
@@ -56,7 +50,7 @@ class GeneratedProgramsIT {
                 }
             } finally {
                 threads.shutdownNow();
-                controllers.destroyForcibly().waitFor();
+                controllers.close();
             }
         }
         assertThat(failures)

@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Command;
 
 /** What it costs to begin, each in a JVM of its own: memory for a long list, and classes that nobody needs. */
 class StartTrapsIT {
@@ -163,29 +163,20 @@ class StartTrapsIT {
         }
     }
 
-    private String run(List<String> options, String whose) throws IOException, InterruptedException {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-XX:TieredStopAtLevel=1");
-        command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Follower.class.getName()));
-        command.addAll(List.of(whose, "http://127.0.0.1:" + server.getAddress().getPort()));
-        Path out = folder.resolve(whose);
-        var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(out.toFile())
-                .start();
-        try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    private String run(List<String> options, String whose) {
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        try (var process = Command.java(Follower.class, options)
+                .with(whose, url)
+                .log(folder.resolve(whose))
+                .start()) {
+            if (!process.endsWithin(PATIENCE)) {
                 return "not synced after " + PATIENCE;
             }
-        } finally {
-            process.destroyForcibly();
-        }
-        try (var lines = Files.lines(out)) {
-            return lines.filter(line -> line.startsWith("synced") || line.contains("OutOfMemoryError"))
+            return process.output()
+                    .lines()
+                    .filter(line -> line.startsWith("synced") || line.contains("OutOfMemoryError"))
                     .findFirst()
-                    .orElse("ended with code " + process.exitValue());
+                    .orElse("ended with code " + process.exitCode());
         }
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Prerequisites;
 import testsupport.Programs;
 
@@ -50,17 +51,9 @@ class CrashTestIT {
     }
 
     private List<String> java(Class<?> main, String... arguments) {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:-UsePerfData",
-                "-Djava.io.tmpdir=" + folder,
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-        command.addAll(List.of(arguments));
-        return command;
+        return Command.java(main, "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + folder)
+                .with(List.of(arguments))
+                .words();
     }
 
     private int run(List<String> arguments) {
@@ -150,22 +143,15 @@ class CrashTestIT {
         boolean sessions = Files.exists(Path.of("/usr/bin/setsid"));
         Prerequisites.require(sessions || !sigkill, "setsid");
         Path pipe = folder.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
-                .isZero();
+        Command.of("mkfifo", pipe).run().successful();
         // where there are sessions, the child is an orphan
         String child = sessions ? "(sleep 600 &);" : "sleep 600 &";
-        Process tool = new ProcessBuilder(java(
-                        CrashTest.class,
-                        "--apply",
-                        source,
-                        "--parallel=1",
-                        "--",
-                        "sh",
-                        "-c",
-                        // the input ends once the watchdog knows the process
-                        "read end; exec > pipe; " + child + " echo $HOME; sleep 600"))
-                .directory(folder.toFile())
-                .start();
+        Process tool = Command.of(java(CrashTest.class, "--apply", source, "--parallel=1", "--", "sh", "-c"))
+                // the input ends once the watchdog knows the process
+                .with("read end; exec > pipe; " + child + " echo $HOME; sleep 600")
+                .in(folder)
+                .start()
+                .process();
         try (var output = Files.newBufferedReader(pipe)) {
             Path home = Path.of(output.readLine());
             assertThat(home).exists();
@@ -189,18 +175,14 @@ class CrashTestIT {
         Prerequisites.require(Files.exists(Path.of("/proc/self/autogroup")), "a kernel with autogroups");
         Programs.onPath("setsid");
         String operator = "until grep 'nice 19' /proc/self/autogroup; do sleep 0.1; done";
-        var command = new ArrayList<>(List.of("nice", "-n", "19"));
-        command.addAll(
-                java(CrashTest.class, "--apply", source, "--parallel=1", "--timeout=20s", "--", "sh", "-c", operator));
-        Path output = folder.resolve("output");
 
-        new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectError(output.toFile())
-                .start()
-                .waitFor();
+        var tool = Command.of("nice", "-n", "19", java(CrashTest.class))
+                .with("--apply", source, "--parallel=1", "--timeout=20s", "--", "sh", "-c", operator)
+                .in(folder)
+                .separateErrors()
+                .run();
 
-        assertThat(output).content().containsPattern("/autogroup-\\d+ nice 19");
+        assertThat(tool.errors()).containsPattern("/autogroup-\\d+ nice 19");
     }
 
     /** The search interrupts control runs that it no longer needs. */

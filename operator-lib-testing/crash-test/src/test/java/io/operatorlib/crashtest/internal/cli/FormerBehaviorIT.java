@@ -3,12 +3,12 @@ package io.operatorlib.crashtest.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.compat.FormerBehavior;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
+import testsupport.Command;
 import testsupport.Programs;
 
 /** A scenario without a wait, whose operator correctly reports a suspended resource as not ready. */
@@ -27,26 +27,13 @@ class FormerBehaviorIT {
         Path operator = Files.writeString(
                 folder.resolve("tiny.py"),
                 Files.readString(example.resolve("tiny.py")).replaceFirst("(?m)^def ", SUSPENDED + "def "));
-        var command = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                CrashTest.class.getName(),
-                "--crd=" + example.resolve("crd.yaml"),
-                "--apply=" + example.resolve("gadget-1.yaml"),
-                "--faults=killed-after",
-                "--quiet=500ms",
-                "--patience=1s",
-                "--report=" + folder,
-                "--",
-                Programs.onPath("python3").toString(),
-                operator.toString(),
-                "suspended");
-        command.environment().put(FormerBehavior.VARIABLE, release);
-        Process process = command.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new ExampleRun(process.waitFor(), output, folder);
+        var tool = Command.java(CrashTest.class)
+                .with("--crd=" + example.resolve("crd.yaml"), "--apply=" + example.resolve("gadget-1.yaml"))
+                .with("--faults=killed-after", "--quiet=500ms", "--patience=1s", "--report=" + folder)
+                .with("--", Programs.onPath("python3"), operator, "suspended")
+                .env(FormerBehavior.VARIABLE, release)
+                .run();
+        return new ExampleRun(tool.exitCode(), tool.output(), folder);
     }
 
     @Test

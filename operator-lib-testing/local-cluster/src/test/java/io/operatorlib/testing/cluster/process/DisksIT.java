@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Prerequisites;
 
 /** Volumes that have a size, and that nobody has to clear away. */
@@ -49,17 +49,10 @@ class DisksIT {
     @Test
     void killMinusNineOfTheProgramLeavesNothingMounted(@TempDir Path place) throws Exception {
         Path folder = place.resolve("volume");
-        Process program = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        DisksIT.class.getName(),
-                        folder.toString()))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        program.getInputStream().read();
+        var program = Command.java(DisksIT.class).with(folder).inheritErrors().start();
+        program.await(() -> !program.output().isEmpty());
         assertThat(mounted(folder)).isTrue();
-        program.destroyForcibly().waitFor();
+        program.process().destroyForcibly().waitFor();
         var scheduler = new RealScheduler();
         long end = scheduler.nanoTime() + DEADLINE.toNanos();
         while (mounted(folder)) {

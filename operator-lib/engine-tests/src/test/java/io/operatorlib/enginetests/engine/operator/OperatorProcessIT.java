@@ -34,12 +34,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /** {@code Operator.run()} as what it is: the program of a process. */
 class OperatorProcessIT {
@@ -79,23 +80,15 @@ class OperatorProcessIT {
         }
     }
 
-    private Process start(ApiServerHttps https, String... arguments) throws IOException {
+    private ChildProcess start(ApiServerHttps https, Object... arguments) throws IOException {
         Path kubeconfig = folder.resolve("kubeconfig");
         https.writeKubeconfig(kubeconfig);
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Doperatorlib.log=INFO",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Greeter.class.getName()));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
-        builder.environment().put("POD_IP", "127.0.0.1");
-        return builder.start();
+        return Command.java(Greeter.class, "-Doperatorlib.log=INFO")
+                .with(arguments)
+                .log(folder.resolve("log"))
+                .env("KUBECONFIG", kubeconfig)
+                .env("POD_IP", "127.0.0.1")
+                .start();
     }
 
     private String log() {
@@ -163,30 +156,24 @@ class OperatorProcessIT {
     @Test
     void itBecomesReadyWorksIsMeasuredAndEndsInOrderOnSigterm() throws Exception {
         var server = ApiServer.create(scheduler);
-        try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
-            Process process = start(https);
-            try {
-                int port = port();
-                await("it is ready", () -> get(port, "/readyz").status() == 200);
-                assertThat(get(port, "/healthz").body()).startsWith("ok");
-                assertThat(get(port, "/healthz/more").status()).isEqualTo(404);
-                assertThat(get(port, "/nothing").status()).isEqualTo(404);
-                assertThat(ask(port, "/metrics", "POST").status()).isEqualTo(405);
+        try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback());
+                var process = start(https)) {
+            int port = port();
+            await("it is ready", () -> get(port, "/readyz").status() == 200);
+            assertThat(get(port, "/healthz").body()).startsWith("ok");
+            assertThat(get(port, "/healthz/more").status()).isEqualTo(404);
+            assertThat(get(port, "/nothing").status()).isEqualTo(404);
+            assertThat(ask(port, "/metrics", "POST").status()).isEqualTo(405);
 
-                greet(server, "hello", "a");
-                greet(server, "bad", "throw");
-                await("it works", () -> there(server, "hello-page"));
-                await("it fails", () -> get(port, "/metrics").body().contains("reason=\"IllegalStateException\""));
-                assertThat(shown(get(port, "/metrics").body())).isEqualTo(documented());
+            greet(server, "hello", "a");
+            greet(server, "bad", "throw");
+            await("it works", () -> there(server, "hello-page"));
+            await("it fails", () -> get(port, "/metrics").body().contains("reason=\"IllegalStateException\""));
+            assertThat(shown(get(port, "/metrics").body())).isEqualTo(documented());
 
-                slowClientsDoNotKeepTheProbesFromAnAnswer(port);
-                process.destroy();
-                assertThat(process.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
-                assertThat(process.exitValue()).isEqualTo(KILLED_BY_SIGTERM);
-                assertThat(log()).contains("stopped operator=greeter in_order=true");
-            } finally {
-                process.destroyForcibly();
-            }
+            slowClientsDoNotKeepTheProbesFromAnAnswer(port);
+            process.terminate().awaitExit(LONG).expect(KILLED_BY_SIGTERM);
+            assertThat(log()).contains("stopped operator=greeter in_order=true");
         }
     }
 
@@ -207,14 +194,7 @@ class OperatorProcessIT {
     }
 
     private String printed(ApiServerHttps https, int exitCode, String argument) throws Exception {
-        Process process = start(https, argument);
-        try {
-            assertThat(process.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).as(log()).isEqualTo(exitCode);
-            return log();
-        } finally {
-            process.destroyForcibly();
-        }
+        return start(https, argument).awaitExit(LONG).expect(exitCode);
     }
 
     private static void slowClientsDoNotKeepTheProbesFromAnAnswer(int port) throws IOException {

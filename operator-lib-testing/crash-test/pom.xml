@@ -28,13 +28,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only the command needs these two. JUnit's API is not named here, so that a user's own version is nearer. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-      <optional>true</optional>
-    </dependency>
+    <!-- Only the command needs this one. JUnit's API is not named here, so that a user's own version is nearer. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

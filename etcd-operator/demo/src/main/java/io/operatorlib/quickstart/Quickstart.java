@@ -5,6 +5,7 @@ import io.operatorlib.internal.Termination;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.internal.ShellWords;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
@@ -15,6 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * The program behind {@code ./quickstart}. It leaves no process and no file behind, however it ends. Only if the demo fails, the
@@ -27,6 +31,30 @@ public final class Quickstart {
     /** Stopping all processes takes a second or two; after this limit, the program exits anyway. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(20);
 
+    @Command(name = "quickstart")
+    @SuppressWarnings("NullAway.Init") // picocli sets the required options
+    static final class Options {
+        @Option(names = "--etcd", required = true)
+        Path etcd;
+
+        @Option(names = "--other-etcd")
+        @Nullable
+        Path otherEtcd;
+
+        @Option(names = "--operator", required = true)
+        Path operator;
+
+        @Option(names = "--pods")
+        @Nullable
+        String pods;
+
+        @Option(names = "--keep")
+        boolean keep;
+
+        @Option(names = "--live")
+        boolean live;
+    }
+
     private final LocalPrograms programs;
     private final Path folder;
     private final boolean keep;
@@ -34,27 +62,23 @@ public final class Quickstart {
     private final Optional<AddressPool.Range> pods;
     private final Teller teller;
 
-    private Quickstart(LocalPrograms programs, Path folder, List<String> options, Teller teller) {
+    private Quickstart(LocalPrograms programs, Path folder, Options options, Teller teller) {
         this.programs = programs;
         this.folder = folder;
-        this.keep = options.contains("--keep");
-        this.pods = options.contains("--pods")
-                ? Optional.of(AddressPool.Range.parse(after("--pods", options)))
-                : Optional.empty();
+        this.keep = options.keep;
+        this.pods = Optional.ofNullable(options.pods).map(AddressPool.Range::parse);
         this.teller = teller;
     }
 
     public static void main(String[] args) throws Exception {
-        var options = List.of(args);
+        var options = CommandLines.parse(new Options(), args);
         Path folder = Files.createTempDirectory("operator-lib-");
         Path log = folder.resolve("cluster.log");
         System.setProperty("operatorlib.log", log.toString());
         TRANSPORT.setLevel(Level.WARNING); // the transport of the etcd client would write to the terminal
-        var teller = new Teller(System.out, options.contains("--live"));
+        var teller = new Teller(System.out, options.live);
         var programs = new LocalPrograms(
-                Path.of(after("--etcd", options)),
-                Path.of(after("--operator", options)),
-                options.contains("--other-etcd") ? List.of(Path.of(after("--other-etcd", options))) : List.of());
+                options.etcd, options.operator, options.otherEtcd == null ? List.of() : List.of(options.otherEtcd));
         try (var termination = Termination.watch(SHUTDOWN_LIMIT)) {
             var listener = new Listener(termination, Thread.currentThread());
             try {
@@ -129,10 +153,6 @@ public final class Quickstart {
             teller.note("  kubectl explain etcdcluster.spec");
             new CountDownLatch(1).await();
         }
-    }
-
-    private static String after(String option, List<String> options) {
-        return options.get(options.indexOf(option) + 1);
     }
 
     private void look(LocalCluster cluster) {

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.releases;
 
-
 import com.google.common.io.Closer;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Deployment;

@@ -5,108 +5,65 @@ import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.apiserver.http.HttpsEndpoint;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.internal.RootLogLevel;
 import io.operatorlib.testing.internal.ShellWords;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * The fault-injecting proxy as a program. It writes a kubeconfig, and injects faults of every {@link ApiFaultKind}, one after
  * the other, into the requests of the programs that use it, until Ctrl-C or until its time is over.
  */
 public final class ApiProxyMain {
-    private static final String USAGE = """
-            usage: ApiProxyMain KUBECONFIG PROXIED [option ...]
-              KUBECONFIG                 of the API server
-              PROXIED                    the kubeconfig to write, which leads through the proxy
-              --seed NUMBER              decides on the order and the times of faults; 1 by default
-              --every DURATION           from the beginning of one fault to that of the next; PT10S by default
-              --longest DURATION         maximum duration of a fault; PT3S by default
-              --for DURATION             duration of the run; until Ctrl-C by default
-              --namespace NAME           injects faults into requests in this namespace and into watches only
-              --listen ADDRESS           address to listen on; the loopback interface by default
-              --pod-kubeconfig FILE      also write a kubeconfig for programs in pods, which use their service account's token
-            """;
-
     private ApiProxyMain() {}
 
-    /** The arguments. */
-    private record Settings(
-            Path kubeconfig,
-            Path proxied,
-            long seed,
-            Duration every,
-            Duration longest,
-            Optional<Duration> whole,
-            Optional<String> namespace,
-            InetAddress listen,
-            Optional<Path> pods) {
+    @Command(name = "ApiProxyMain", sortOptions = false, showDefaultValues = true, footer = "A duration is like PT10S.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the parameters
+    static final class Settings {
+        @Parameters(index = "0", paramLabel = "KUBECONFIG", description = "of the API server")
+        Path kubeconfig;
 
-        static Settings of(List<String> arguments) {
-            if (arguments.size() < 2 || arguments.size() % 2 != 0) {
-                throw new IllegalArgumentException("two files, and a value for each option");
-            }
-            var settings = new Settings(
-                    Path.of(arguments.get(0)),
-                    Path.of(arguments.get(1)),
-                    1,
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(3),
-                    Optional.empty(),
-                    Optional.empty(),
-                    InetAddress.getLoopbackAddress(),
-                    Optional.empty());
-            if (!Files.isReadable(settings.kubeconfig)) {
-                throw new IllegalArgumentException("there is no file " + settings.kubeconfig + " that can be read");
-            }
-            for (int i = 2; i < arguments.size(); i += 2) {
-                settings = settings.with(arguments.get(i), arguments.get(i + 1));
-            }
-            return settings;
-        }
+        @Parameters(index = "1", paramLabel = "PROXIED", description = "the kubeconfig to write, for the proxy")
+        Path proxied;
 
-        private Settings with(String option, String value) {
-            boolean known = List.of(
-                            "--seed", "--every", "--longest", "--for", "--namespace", "--listen", "--pod-kubeconfig")
-                    .contains(option);
-            if (!known) {
-                throw new IllegalArgumentException("no such option: " + option);
-            }
-            try {
-                return set(option, value);
-            } catch (NumberFormatException | DateTimeParseException | UnknownHostException e) {
-                throw new IllegalArgumentException(
-                        option + " " + value + ": a number is like 7, a duration like PT10S, an address like 127.0.0.1",
-                        e);
-            }
-        }
+        @Option(names = "--seed", description = "decides on the order and the times of faults")
+        long seed = 1;
 
-        private Settings set(String option, String value) throws UnknownHostException {
-            return new Settings(
-                    kubeconfig,
-                    proxied,
-                    option.equals("--seed") ? Long.parseLong(value) : seed,
-                    option.equals("--every") ? Duration.parse(value) : every,
-                    option.equals("--longest") ? Duration.parse(value) : longest,
-                    option.equals("--for") ? Optional.of(Duration.parse(value)) : whole,
-                    option.equals("--namespace") ? Optional.of(value) : namespace,
-                    option.equals("--listen") ? InetAddress.getByName(value) : listen,
-                    option.equals("--pod-kubeconfig") ? Optional.of(Path.of(value)) : pods);
-        }
+        @Option(names = "--every", description = "from the beginning of one fault to that of the next")
+        Duration every = Duration.ofSeconds(10);
+
+        @Option(names = "--longest", description = "maximum duration of a fault")
+        Duration longest = Duration.ofSeconds(3);
+
+        @Option(names = "--for", description = "duration of the run; until Ctrl-C by default")
+        @Nullable
+        Duration duration;
+
+        @Option(names = "--namespace", description = "limits faults to watches and to requests in this namespace")
+        @Nullable
+        String namespace;
+
+        @Option(names = "--listen", description = "address to listen on")
+        InetAddress address = InetAddress.getLoopbackAddress();
+
+        @Option(names = "--pod-kubeconfig", description = "also write one for pods, with their service account's token")
+        @Nullable
+        Path podKubeconfig;
 
         boolean concerns(Call call) {
-            return call.verb().equals("watch")
-                    || namespace.map(call.namespace()::equals).orElse(true);
+            return call.verb().equals("watch") || namespace == null || namespace.equals(call.namespace());
         }
     }
 
@@ -115,34 +72,38 @@ public final class ApiProxyMain {
         Settings settings;
         ApiProxy before;
         try {
-            settings = Settings.of(List.of(arguments));
-            before = ApiProxy.before(settings.kubeconfig(), new ApiServerHttps.Listen(settings.listen(), 0, List.of()));
+            settings = CommandLines.parse(new Settings(), arguments);
+            if (!Files.isReadable(settings.kubeconfig)) {
+                throw new IllegalArgumentException("there is no file " + settings.kubeconfig + " that can be read");
+            }
+            before = ApiProxy.before(settings.kubeconfig, new ApiServerHttps.Listen(settings.address, 0, List.of()));
         } catch (IllegalArgumentException | IllegalStateException e) {
-            System.err.println(e.getMessage() + System.lineSeparator() + USAGE);
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
         RootLogLevel.set("WARN"); // the terminal shows the program's own lines
         try (var proxy = before) {
-            proxy.writeKubeconfig(settings.proxied());
-            settings.pods().ifPresent(file -> HttpsEndpoint.write(file, proxy.kubeconfigOfPod()));
+            proxy.writeKubeconfig(settings.proxied);
+            if (settings.podKubeconfig != null) {
+                HttpsEndpoint.write(settings.podKubeconfig, proxy.kubeconfigOfPod());
+            }
             System.out.println("KUBECONFIG="
-                    + ShellWords.quote(settings.proxied().toAbsolutePath().toString()) + " leads through the proxy");
+                    + ShellWords.quote(settings.proxied.toAbsolutePath().toString()) + " leads through the proxy");
             injectFaults(proxy, settings, new RealScheduler(), System.out);
         }
     }
 
     private static void injectFaults(ApiProxy proxy, Settings settings, Scheduler scheduler, PrintStream out)
             throws InterruptedException {
-        var random = new SplittableRandom(settings.seed());
+        var random = new SplittableRandom(settings.seed);
         var all = List.of(ApiFaultKind.values());
         long begin = scheduler.nanoTime();
-        long whole = settings.whole().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-        scheduler.sleep(settings.every());
+        long whole = settings.duration == null ? Long.MAX_VALUE : settings.duration.toNanos();
+        scheduler.sleep(settings.every);
         while (scheduler.nanoTime() - begin < whole) {
             var fault = all.get(random.nextInt(all.size()));
-            long millis = random.nextLong(
-                    settings.longest().toMillis() / 4, settings.longest().toMillis() + 1);
+            long millis = random.nextLong(settings.longest.toMillis() / 4, settings.longest.toMillis() + 1);
             out.printf(
                     Locale.ROOT,
                     "%6.1f s: for %.1f s %s%n",
@@ -152,8 +113,7 @@ public final class ApiProxyMain {
             var rule = fault.begin(proxy, settings::concerns);
             scheduler.sleep(Duration.ofMillis(millis));
             rule.end();
-            scheduler.sleep(settings.every()
-                    .minusMillis(Math.min(millis, settings.every().toMillis())));
+            scheduler.sleep(settings.every.minusMillis(Math.min(millis, settings.every.toMillis())));
         }
     }
 }

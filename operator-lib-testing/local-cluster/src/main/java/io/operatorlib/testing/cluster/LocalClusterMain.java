@@ -3,6 +3,7 @@ package io.operatorlib.testing.cluster;
 import io.operatorlib.testing.cluster.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.internal.RootLogLevel;
 import io.operatorlib.testing.internal.ShellWords;
 import java.io.File;
@@ -17,8 +18,10 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * The local cluster as a program. It prints how kubectl reaches it, runs until Ctrl-C or SIGTERM, and
@@ -28,40 +31,105 @@ import java.util.concurrent.CountDownLatch;
  * arguments do not start there.
  */
 public final class LocalClusterMain {
-    private static final String USAGE = """
-            usage: LocalClusterMain [option ...]
-              --folder PATH                    where the cluster keeps its files; a new temporary folder by default
-              --port NUMBER                    of the API server; any free one by default
-              --image PATTERN=FILE[,FILE...]   an image of these programs, seen in /usr/local/bin
-              --java-image PATTERN=MAIN[@CLASSPATH]
-                                               an image of a Java program; by default on the class path of this program
-              --machine-image PATTERN          an image of nothing but this machine's own programs
-              --simulated-image PATTERN        an image whose containers run nothing;
-                                               the first matching image counts, so give '*' last
-              --ready-after DURATION           when a simulated container is ready, as PT2S; at once by default
-              --backoff FIRST,LONGEST          of containers that end again and again, as PT10S,PT5M
-              --log LEVEL                      the level of the cluster's log; WARN by default
-            """;
+    @Command(name = "LocalClusterMain", footer = "The first matching image counts, so give '*' last.")
+    static final class Arguments {
+        private final List<LocalImage> images = new ArrayList<>();
+        private int port;
+        private Duration[] backoff = {};
+        private Duration readyAfter = Duration.ZERO;
 
-    private record Arguments(LocalClusterOptions options, Duration readyAfter) {}
+        @Option(names = "--folder", paramLabel = "PATH", description = "for its files; a temporary one by default")
+        @Nullable
+        Path folder;
+
+        @Option(names = "--log", paramLabel = "LEVEL", description = "of the cluster's log; WARN by default")
+        void setLogLevel(String level) {
+            RootLogLevel.set(level);
+        }
+
+        @Option(names = "--port", paramLabel = "NUMBER", description = "of the API server; any free one by default")
+        void setPort(String value) {
+            if (!value.matches("[0-9]{1,5}") || Integer.parseInt(value) > 65_535) {
+                throw new IllegalArgumentException("--port " + value + ": a port is a number up to 65535");
+            }
+            port = Integer.parseInt(value);
+        }
+
+        @Option(names = "--image", paramLabel = "PATTERN=FILE[,FILE...]", description = "programs in /usr/local/bin")
+        void addPrograms(String value) {
+            String[] parts = split(value, "=");
+            Path[] programs =
+                    List.of(parts[1].split(",", -1)).stream().map(Path::of).toArray(Path[]::new);
+            for (Path program : programs) {
+                if (!Files.isExecutable(program)) {
+                    throw new IllegalArgumentException("--image " + value + ": there is no program " + program);
+                }
+            }
+            images.add(LocalImage.programs(parts[0], programs));
+        }
+
+        @Option(
+                names = "--java-image",
+                paramLabel = "PATTERN=MAIN[@CLASSPATH]",
+                description = "a Java program; by default on the class path of this program")
+        void addJava(String value) throws IOException {
+            String[] parts = split(value, "=");
+            String[] program = parts[1].split("@", 2);
+            String classPath = program.length == 2 ? program[1] : ownClassPath();
+            // pods share this machine, and operators wait too much for the optimizing compiler to pay off
+            images.add(LocalImage.java(parts[0], classPath, program[0], "-XX:TieredStopAtLevel=1"));
+        }
+
+        @Option(names = "--machine-image", paramLabel = "PATTERN", description = "only this machine's own programs")
+        void addMachine(String pattern) {
+            images.add(LocalImage.machine(pattern));
+        }
+
+        @Option(names = "--simulated-image", paramLabel = "PATTERN", description = "its containers run nothing")
+        void addSimulated(String pattern) {
+            images.add(LocalImage.simulated(pattern));
+        }
+
+        @Option(names = "--ready-after", paramLabel = "DURATION", description = "of simulated containers, as PT2S")
+        void setReadyAfter(String value) {
+            readyAfter = SimulatedContainers.parseDelay("--ready-after", value);
+        }
+
+        @Option(names = "--backoff", paramLabel = "FIRST,LONGEST", description = "of restarts, as PT10S,PT5M")
+        void setBackoff(String value) {
+            String[] parts = split(value, ",");
+            try {
+                backoff = new Duration[] {Duration.parse(parts[0]), Duration.parse(parts[1])};
+            } catch (DateTimeParseException e) {
+                throw new IllegalArgumentException("--backoff " + value + ": two durations are like PT10S,PT5M", e);
+            }
+        }
+
+        LocalClusterOptions toOptions() throws IOException {
+            Path place = (folder != null ? folder : fresh()).toAbsolutePath();
+            var options = LocalClusterOptions.in(place).port(port).images(new ImageCatalog(images));
+            return backoff.length == 2 ? options.backoff(backoff[0], backoff[1]) : options;
+        }
+    }
 
     private LocalClusterMain() {}
 
     /** Starts a cluster and waits for a signal. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         PrintStream out = System.out;
-        Arguments given;
+        var given = new Arguments();
+        LocalClusterOptions options;
         RootLogLevel.set("WARN"); // the terminal shows how to reach the cluster, and nothing else
         try {
-            given = parse(List.of(arguments));
+            options = CommandLines.parse(given, arguments).toOptions();
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + System.lineSeparator() + USAGE);
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
         ClusterFolder folder;
         try {
-            folder = ClusterFolder.lock(given.options().folder());
+            folder = ClusterFolder.lock(options.folder());
         } catch (IllegalStateException e) {
             System.err.println(e.getMessage());
             System.exit(1);
@@ -70,8 +138,8 @@ public final class LocalClusterMain {
         var ended = new CountDownLatch(1);
         LocalCluster cluster;
         try {
-            cluster = start(given.options(), folder);
-            cluster.node().simulatedContainers().readyAfter(given.readyAfter());
+            cluster = start(options, folder);
+            cluster.node().simulatedContainers().readyAfter(given.readyAfter);
         } catch (IOException | RuntimeException e) {
             folder.close();
             throw e;
@@ -105,75 +173,10 @@ public final class LocalClusterMain {
                 options.images(given.with(busybox)), given.with(LocalImage.simulated(busybox.pattern())));
     }
 
-    private static Arguments parse(List<String> arguments) throws IOException {
-        Optional<Path> folder = Optional.empty();
-        int port = 0;
-        var images = new ArrayList<LocalImage>();
-        Duration[] backoff = {};
-        Duration readyAfter = Duration.ZERO;
-        for (int i = 0; i < arguments.size(); i += 2) {
-            if (i + 1 == arguments.size()) {
-                throw new IllegalArgumentException(arguments.get(i) + " needs a value");
-            }
-            String value = arguments.get(i + 1);
-            switch (arguments.get(i)) {
-                case "--folder" -> folder = Optional.of(Path.of(value));
-                case "--port" -> port = port(value);
-                case "--image" -> images.add(programs(value));
-                case "--java-image" -> images.add(java(value));
-                case "--machine-image" -> images.add(LocalImage.machine(value));
-                case "--simulated-image" -> images.add(LocalImage.simulated(value));
-                case "--ready-after" -> readyAfter = SimulatedContainers.parseDelay("--ready-after", value);
-                case "--backoff" -> backoff = durations(value);
-                case "--log" -> RootLogLevel.set(value);
-                default -> throw new IllegalArgumentException("no such option: " + arguments.get(i));
-            }
-        }
-        Path place = (folder.isPresent() ? folder.get() : fresh()).toAbsolutePath();
-        var options = LocalClusterOptions.in(place).port(port).images(new ImageCatalog(images));
-        return new Arguments(backoff.length == 2 ? options.backoff(backoff[0], backoff[1]) : options, readyAfter);
-    }
-
-    private static int port(String value) {
-        if (!value.matches("[0-9]{1,5}") || Integer.parseInt(value) > 65_535) {
-            throw new IllegalArgumentException("--port " + value + ": a port is a number up to 65535");
-        }
-        return Integer.parseInt(value);
-    }
-
-    private static Duration[] durations(String value) {
-        String[] parts = split(value, ",");
-        try {
-            return new Duration[] {Duration.parse(parts[0]), Duration.parse(parts[1])};
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("--backoff " + value + ": two durations are like PT10S,PT5M", e);
-        }
-    }
-
     private static Path fresh() throws IOException {
         Path folder = Files.createTempDirectory("local-cluster-");
         Files.delete(folder); // the name is taken from here, and what the program makes it deletes
         return folder;
-    }
-
-    private static LocalImage programs(String value) {
-        String[] parts = split(value, "=");
-        Path[] programs =
-                List.of(parts[1].split(",", -1)).stream().map(Path::of).toArray(Path[]::new);
-        for (Path program : programs) {
-            if (!Files.isExecutable(program)) {
-                throw new IllegalArgumentException("--image " + value + ": there is no program " + program);
-            }
-        }
-        return LocalImage.programs(parts[0], programs);
-    }
-
-    private static LocalImage java(String value) throws IOException {
-        String[] parts = split(value, "=");
-        String[] program = parts[1].split("@", 2);
-        String classPath = program.length == 2 ? program[1] : ownClassPath();
-        // pods share this machine, and operators wait too much for the optimizing compiler to pay off
-        return LocalImage.java(parts[0], classPath, program[0], "-XX:TieredStopAtLevel=1");
     }
 
     /**

@@ -6,19 +6,17 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import java.io.IOException;
+import io.operatorlib.testing.internal.ManifestReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The objects of a user's files. Each error is an {@link IllegalArgumentException} that names the file. */
 final class ManifestFiles {
@@ -42,50 +40,14 @@ final class ManifestFiles {
     static ManifestFiles read(List<Path> paths) {
         var entries = new ArrayList<Entry>();
         for (Path path : paths) {
-            if (!entries.addAll(files(path).stream()
-                    .flatMap(file -> readFile(file).stream())
-                    .toList())) {
+            if (!Files.exists(path)) {
                 throw new IllegalArgumentException(path.toAbsolutePath()
-                        + " contains no Kubernetes object: give a YAML or JSON file, or its folder");
+                        + " does not exist: correct the path, or run the build that generates it");
             }
+            entries.addAll(ManifestReader.read(path, "(?i)(?!\\.|kustomization\\.).*\\.(ya?ml|json)", Entry::new));
         }
         entries.sort(Comparator.comparing(entry -> !FIRST.contains(entry.kind())));
         return new ManifestFiles(entries);
-    }
-
-    private static List<Path> files(Path path) {
-        if (!Files.exists(path)) {
-            throw new IllegalArgumentException(
-                    path.toAbsolutePath() + " does not exist: correct the path, or run the build that generates it");
-        }
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
-        }
-        try (Stream<Path> files = Files.list(path)) {
-            return files.filter(file ->
-                            file.getFileName().toString().matches("(?i)(?!\\.|kustomization\\.).*\\.(ya?ml|json)"))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read the folder " + path + ": " + e, e);
-        }
-    }
-
-    private static List<Entry> readFile(Path file) {
-        List<JsonObject> objects;
-        try {
-            objects = YamlReader.KUBECTL.objects(YamlReader.text(file));
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
-        }
-        for (String field : List.of("apiVersion", "kind", "metadata.name")) {
-            if (objects.stream()
-                    .anyMatch(object -> Json.text(object, field.split("\\.")).isEmpty())) {
-                throw new IllegalArgumentException(
-                        file + ": an object has no " + field + ". Render Helm charts and kustomizations first.");
-            }
-        }
-        return objects.stream().map(object -> new Entry(file, object)).toList();
     }
 
     /** Applies them as {@code kubectl apply --server-side} does. */

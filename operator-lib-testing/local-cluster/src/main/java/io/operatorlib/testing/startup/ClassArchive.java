@@ -2,17 +2,20 @@ package io.operatorlib.testing.startup;
 
 import com.google.common.net.UrlEscapers;
 import io.operatorlib.internal.engine.dryrun.Training;
+import io.operatorlib.testing.internal.CommandLines;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * A program that creates a class-data sharing archive for an operator, with which the JVM does not load, parse and verify the
@@ -27,9 +30,6 @@ import java.util.stream.Stream;
  * list of classes, without another training run.
  */
 public final class ClassArchive {
-    private static final String USAGE =
-            "usage: ClassArchive FOLDER MAIN_CLASS MANIFEST... [--webhook-port PORT] [--perform-actions]";
-
     /** The collector is the same when the archive is made and when it is used. */
     private static final List<String> SHARED = List.of("-XX:+UseSerialGC", "-XX:SharedArchiveFile=operator.jsa");
 
@@ -49,6 +49,25 @@ public final class ClassArchive {
 
     private static final String CLASS_PATH_JAR = "operator-class-path.jar";
 
+    @Command(name = "ClassArchive")
+    @SuppressWarnings("NullAway.Init") // picocli sets the parameters
+    static final class Arguments {
+        @Parameters(index = "0", paramLabel = "FOLDER")
+        Path folder;
+
+        @Parameters(index = "1", paramLabel = "MAIN_CLASS")
+        String mainClass;
+
+        @Parameters(index = "2..*", arity = "1..*", paramLabel = "MANIFEST")
+        List<String> manifests;
+
+        @Option(names = "--webhook-port", paramLabel = "PORT")
+        int webhookPort;
+
+        @Option(names = "--perform-actions")
+        boolean performsActions;
+    }
+
     private ClassArchive() {}
 
     /**
@@ -61,34 +80,22 @@ public final class ClassArchive {
      * @throws IllegalStateException if the operator ends or does nothing; the message has its output
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        var operands = new ArrayList<String>();
-        int webhookPort = 0;
-        boolean skipsActions = true;
-        for (var rest = List.of(arguments).iterator(); rest.hasNext(); ) {
-            String argument = rest.next();
-            if (argument.equals("--webhook-port")) {
-                webhookPort = port(rest.hasNext() ? rest.next() : "");
-            } else if (argument.equals("--perform-actions")) {
-                skipsActions = false;
-            } else {
-                operands.add(argument);
-            }
+        var given = CommandLines.parse(new Arguments(), arguments);
+        if (given.webhookPort < 0 || given.webhookPort > 65_535) {
+            throw new IllegalArgumentException("--webhook-port needs a number up to 65535");
         }
-        if (operands.size() < 3) {
-            throw new IllegalArgumentException(USAGE);
-        }
-        Path folder = Path.of(operands.get(0));
+        Path folder = given.folder;
         List<String> classPath = List.of("-cp", classPath(folder, File.pathSeparator));
-        List<String> program = concat(classPath, List.of(operands.get(1)));
+        List<String> program = concat(classPath, List.of(given.mainClass));
         List<Path> manifests =
-                operands.stream().skip(2).map(ClassArchive::manifest).toList();
+                given.manifests.stream().map(ClassArchive::manifest).toList();
 
         List<String> training = List.of(
                 java(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:DumpLoadedClassList=classes.lst",
-                "-D" + Training.PROPERTY + "=" + skipsActions);
-        TrainingRun.run(folder, concat(training, program), manifests, webhookPort);
+                "-D" + Training.PROPERTY + "=" + !given.performsActions);
+        TrainingRun.run(folder, concat(training, program), manifests, given.webhookPort);
         removeGeneratedSpecies(folder.resolve("classes.lst"));
         write(
                 folder.resolve("archive.args"),
@@ -109,16 +116,9 @@ public final class ClassArchive {
                         .toList());
     }
 
-    private static int port(String text) {
-        if (!text.matches("[1-9][0-9]{0,4}")) {
-            throw new IllegalArgumentException("--webhook-port needs a number; " + USAGE);
-        }
-        return Integer.parseInt(text);
-    }
-
     private static Path manifest(String name) {
         if (!Files.isRegularFile(Path.of(name))) {
-            throw new IllegalArgumentException("there is no file " + name + "; " + USAGE);
+            throw new IllegalArgumentException("there is no file " + name);
         }
         return Path.of(name);
     }

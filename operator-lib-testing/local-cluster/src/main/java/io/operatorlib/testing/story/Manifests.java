@@ -3,14 +3,10 @@ package io.operatorlib.testing.story;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+import io.operatorlib.testing.internal.ManifestReader;
 
 /** YAML manifests, applied as {@code kubectl apply --server-side -f} does. */
 public final class Manifests {
@@ -31,7 +27,7 @@ public final class Manifests {
 
     /** Applies each document, in order. */
     public void apply(String yaml) {
-        documents(yaml).forEach(this::apply);
+        ManifestReader.parse(yaml).forEach(this::apply);
     }
 
     private void apply(JsonObject object) {
@@ -40,21 +36,6 @@ public final class Manifests {
                 object.get("apiVersion").getAsString(), object.get("kind").getAsString());
         String place = meta.has("namespace") ? meta.get("namespace").getAsString() : kind.namespaced() ? namespace : "";
         client.apply(kind, new ResourceKey(place, meta.get("name").getAsString()), object, FIELD_MANAGER, true);
-    }
-
-    private static List<JsonObject> documents(String yaml) {
-        var documents = new ArrayList<JsonObject>();
-        YamlReader.KUBECTL.objects(yaml).forEach(object -> documents.add(resource(object, documents.size() + 1)));
-        return documents;
-    }
-
-    private static JsonObject resource(JsonObject object, int number) {
-        if (Stream.of(Json.text(object, "apiVersion"), Json.text(object, "kind"), Json.text(object, "metadata", "name"))
-                .noneMatch(String::isEmpty)) {
-            return object;
-        }
-        throw new IllegalArgumentException(
-                "document " + number + " of a manifest needs apiVersion, kind and metadata.name");
     }
 
     /** Asks the API server where it serves a kind. */

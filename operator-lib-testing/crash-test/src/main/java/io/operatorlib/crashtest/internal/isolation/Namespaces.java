@@ -1,24 +1,22 @@
 package io.operatorlib.crashtest.internal.isolation;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.operatorlib.testing.internal.Unshare;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The ways to get mount and network namespaces with the programs of util-linux. */
-public enum Namespaces {
-    PRIVILEGED,
-    OF_USER;
-
+/** The mount and network namespaces of an operator. */
+public record Namespaces(Unshare way) {
     /** What a user can do where there is no way. */
     public static final String ADVICE = "Use Linux with util-linux 2.34 or later, and allow user namespaces"
             + " (on Ubuntu: sysctl kernel.apparmor_restrict_unprivileged_userns=0).";
 
-    private static final String PATH = "/usr/bin:/bin:/usr/sbin:/sbin";
+    /** Long, because a busy machine must not count as one without namespaces. */
+    private static final Duration PROBE = Duration.ofMinutes(10);
 
     /** A new loopback interface is down. Setting its flags in sysfs needs no further program. */
     private static final String LOOPBACK_UP =
@@ -27,54 +25,42 @@ public enum Namespaces {
 
     /** Tries which way works on this machine. */
     public static Optional<Namespaces> find() {
-        return Stream.of(values()).filter(Namespaces::works).findFirst();
+        return Stream.of(Unshare.values())
+                .map(Namespaces::new)
+                .filter(Namespaces::works)
+                .findFirst();
     }
 
     private boolean works() {
-        try {
-            return create(Path.of("/tmp"), true, List.of("unshare", "--root=/tmp", "nsenter", "--version"))
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
-        } catch (IOException missingProgram) {
-            return false;
-        }
+        return Unshare.succeeds(
+                create(Path.of("/tmp"), true, List.of("unshare", "--root=/tmp", "nsenter", "--version")), PROBE);
     }
 
     /** Runs a command in new namespaces, in which a folder shows the root of this machine. */
     ProcessBuilder create(Path hostView, boolean network, List<String> command) {
         // in a session of its own, so that Ctrl-C leaves the order of the cleanup to us
-        var line = new ArrayList<>(List.of(program("setsid"), "unshare"));
+        var line = new ArrayList<>(List.of(Unshare.program("setsid")));
         // the user must be mapped before the network exists, or its files in sysfs belong to the real root
-        line.addAll(this == OF_USER ? List.of("--user", "--map-root-user", "unshare") : List.of());
-        line.addAll(network ? List.of("--mount", "--net") : List.of("--mount"));
+        line.addAll(way == Unshare.OF_USER ? way.create(List.of()) : List.of());
+        line.addAll(Unshare.PRIVILEGED.create(kinds(network)));
         line.addAll(
                 List.of("/bin/sh", "-c", (network ? LOOPBACK_UP : "") + "mount -n --rbind / \"$0\" && exec \"$@\""));
         line.add(hostView.toString());
         line.addAll(command);
         var builder = new ProcessBuilder(line).redirectErrorStream(true);
         builder.environment().keySet().retainAll(Set.of("LANG", "LC_ALL"));
-        builder.environment().put("PATH", PATH);
+        builder.environment().put("PATH", Unshare.PATH);
         return builder;
     }
 
     /** The prefix of a command that runs in the namespaces of a process. No shell sees its variables. */
     List<String> join(long pid, boolean network, Path root, Path directory) {
-        var line = new ArrayList<>(List.of(program("nsenter"), "--target=" + pid, "--mount"));
-        line.addAll(this == OF_USER ? List.of("--user", "--preserve-credentials") : List.of());
-        line.addAll(network ? List.of("--net") : List.of());
-        line.addAll(List.of("--", program("unshare"), "--root=" + root, "--wd=" + directory, "--"));
+        var line = new ArrayList<>(way.join(pid, kinds(network)));
+        line.addAll(Unshare.PRIVILEGED.create(List.of("--root=" + root, "--wd=" + directory)));
         return line;
     }
 
-    private static String program(String name) {
-        return Stream.of(PATH.split(":"))
-                .map(folder -> folder + "/" + name)
-                .filter(file -> Files.isExecutable(Path.of(file)))
-                .findFirst()
-                .orElse(name);
+    private static List<String> kinds(boolean network) {
+        return network ? List.of("--mount", "--net") : List.of("--mount");
     }
 }

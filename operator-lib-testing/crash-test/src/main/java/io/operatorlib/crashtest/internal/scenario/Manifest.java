@@ -4,15 +4,12 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.operatorlib.testing.internal.ManifestReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A Kubernetes object from a file of the user. */
 public record Manifest(Path file, JsonObject object) {
@@ -33,37 +30,14 @@ public record Manifest(Path file, JsonObject object) {
     }
 
     private static List<Manifest> read(Path path, Consumer<JsonObject> prepare) {
-        var manifests = new ArrayList<Manifest>();
-        for (Path file : files(path)) {
-            YamlFiles.manifests(file).forEach(prepare.andThen(object -> manifests.add(of(file, object))));
+        try {
+            return ManifestReader.read(path, "(?!kustomiz).*\\.(ya?ml|json)", (file, object) -> {
+                prepare.accept(object);
+                return new Manifest(file, object);
+            });
+        } catch (IllegalArgumentException e) {
+            throw new CannotTestException(String.valueOf(e.getMessage()), e);
         }
-        if (manifests.isEmpty()) {
-            throw new CannotTestException(path + " contains no Kubernetes object");
-        }
-        return List.copyOf(manifests);
-    }
-
-    private static List<Path> files(Path path) {
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
-        }
-        try (Stream<Path> files = Files.list(path)) {
-            return files.filter(file -> file.getFileName().toString().matches("(?!kustomiz).*\\.(ya?ml|json)"))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new CannotTestException("cannot read the folder " + path + ": " + e, e);
-        }
-    }
-
-    private static Manifest of(Path file, JsonObject document) {
-        for (String field : List.of("apiVersion", "kind", "metadata.name")) {
-            if (Json.text(document, field.split("\\.")).isEmpty()) {
-                throw new CannotTestException(file + ": an object has no " + field
-                        + ". Give plain manifests; render Helm charts and kustomizations first.");
-            }
-        }
-        return new Manifest(file, document);
     }
 
     public String kind() {

@@ -1,16 +1,17 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.Unshare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disks implements AutoCloseable {
     /** Mounting takes milliseconds; a machine that needs longer is in trouble. */
-    private static final long LONGEST_SECONDS = 10;
+    private static final Duration LONGEST = Duration.ofSeconds(10);
 
     /** Reads the mounted folders until no process can mount another one. */
     private static final String JANITOR =
@@ -122,18 +123,7 @@ public final class Disks implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Isolation.tool(tool).toString());
         command.addAll(List.of(arguments));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Unshare.succeeds(new ProcessBuilder(command), LONGEST);
     }
 
     /** Unmounts what is mounted; what was in it is gone. */

@@ -1,13 +1,14 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.Unshare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,13 +18,11 @@ import java.util.stream.Stream;
  *
  * <p>The process that is started, and everything in its PID namespace, is killed by the kernel when the thread that
  * started it ends, however that comes.
- *
- * @param root whether this program is root; if not, containers run as its own user and cannot change it
  */
-record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mount) {
+record Isolation(Unshare way, Path setpriv, Path mount) {
 
     /** Asking the kernel takes milliseconds; a machine that needs longer is in trouble. */
-    private static final long PROBE_SECONDS = 10;
+    private static final Duration PROBE = Duration.ofSeconds(10);
 
     /**
      * Finds out what this machine offers.
@@ -35,11 +34,10 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
             throw new NoIsolationException("it does not run Linux (use WSL 2 or a development container)");
         }
         Path setpriv = tool("setpriv");
-        Path unshare = tool("unshare");
-        Path nsenter = tool("nsenter");
+        List.of("unshare", "nsenter").forEach(Isolation::tool);
         Path mount = tool("mount");
-        return Stream.of(true, false)
-                .map(root -> new Isolation(root, setpriv, unshare, nsenter, mount))
+        return Stream.of(Unshare.values())
+                .map(way -> new Isolation(way, setpriv, mount))
                 .filter(Isolation::works)
                 .findFirst()
                 .orElseThrow(() -> new NoIsolationException(findObstacle()));
@@ -51,7 +49,7 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
                 .or(() -> advise("kernel.unprivileged_userns_clone", "0", "1"))
                 .or(() -> advise("user.max_user_namespaces", "0", "15000"))
                 .orElse(
-                        optionalTool("hostname").isEmpty()
+                        Unshare.findProgram("hostname").isEmpty()
                                 ? "the program hostname is missing"
                                 : "it allows neither CAP_SYS_ADMIN nor user namespaces (a container must be privileged)");
     }
@@ -72,79 +70,47 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
      * Only root may write the file.
      */
     static String hostnameCommand(String name) {
-        return optionalTool("hostname")
+        return Unshare.findProgram("hostname")
                 .map(program -> program + " " + SetupScript.quoted(name))
                 .orElse("echo " + SetupScript.quoted(name) + " > /proc/sys/kernel/hostname");
     }
 
     static Path tool(String name) {
-        return optionalTool(name)
+        return Unshare.findProgram(name)
                 .orElseThrow(() -> new NoIsolationException("the program " + name + " (util-linux) is missing"));
     }
 
-    private static Optional<Path> optionalTool(String name) {
-        return Stream.of("/usr/bin", "/bin", "/usr/sbin", "/sbin")
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst();
+    /** Whether this program is root; if not, containers run as its own user and cannot change it. */
+    boolean root() {
+        return way == Unshare.PRIVILEGED;
     }
 
     private boolean works() {
         var command = new ArrayList<>(enter());
         // AppArmor can grant a user namespace without capabilities, so the probe must use them
         command.addAll(List.of("/bin/sh", "-c", mount + " -t tmpfs tmpfs /mnt && " + hostnameCommand("probe")));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return false;
-            }
-            return process.exitValue() == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Unshare.succeeds(new ProcessBuilder(command), PROBE);
     }
 
     /** What a command is to be put behind so that it runs, as process 1, in namespaces of its own. */
     List<String> enter() {
-        var command = new ArrayList<>(List.of(setpriv.toString(), "--pdeathsig", "KILL", unshare.toString()));
-        if (!root) {
-            command.addAll(List.of("--user", "--map-root-user"));
-        }
-        command.addAll(List.of("--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child", "--"));
-        return List.copyOf(command);
+        return endWithParent(way.create(List.of("--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child")));
     }
 
     /** What a command is to be put behind so that it runs in the namespaces of a process. */
     List<String> join(long pid) {
-        var command = new ArrayList<>(List.of(
-                setpriv.toString(), "--pdeathsig", "KILL", nsenter.toString(), "--target", String.valueOf(pid)));
-        if (!root) {
-            command.addAll(List.of("--user", "--preserve-credentials"));
-        }
-        command.addAll(List.of("--mount", "--uts", "--ipc", "--pid", "--"));
-        return List.copyOf(command);
+        return endWithParent(way.join(pid, List.of("--mount", "--uts", "--ipc", "--pid")));
+    }
+
+    private List<String> endWithParent(List<String> command) {
+        return Stream.concat(Stream.of(setpriv.toString(), "--pdeathsig", "KILL"), command.stream())
+                .toList();
     }
 
     /** A command at a terminal of its own, which {@code script} makes. */
     List<String> atATerminal(List<String> command) {
         String line = command.stream().map(SetupScript::quoted).collect(Collectors.joining(" "));
-        return List.of(
-                setpriv.toString(),
-                "--pdeathsig",
-                "KILL",
-                tool("script").toString(),
-                "--quiet",
-                "--return",
-                "--command",
-                line,
-                "/dev/null");
+        return endWithParent(List.of(tool("script").toString(), "--quiet", "--return", "--command", line, "/dev/null"));
     }
 
     /**
@@ -153,13 +119,13 @@ record Isolation(boolean root, Path setpriv, Path unshare, Path nsenter, Path mo
      * elsewhere a shell complains when it ends.
      */
     List<String> ownTerminal() {
-        return root ? List.of(tool("setsid").toString(), "--ctty") : List.of();
+        return root() ? List.of(tool("setsid").toString(), "--ctty") : List.of();
     }
 
     /** What the program itself is to be put behind so that it runs as that user and still dies with its parent. */
     List<String> as(Optional<Long> uid, Optional<Long> gid) {
         var command = new ArrayList<>(List.of(setpriv.toString()));
-        if (root) {
+        if (root()) {
             gid.or(() -> uid).ifPresent(id -> command.addAll(List.of("--regid", id.toString(), "--clear-groups")));
             uid.ifPresent(id -> command.addAll(List.of("--reuid", id.toString())));
         }

@@ -33,6 +33,7 @@
     <module>etcd-operator/demo</module>
     <module>tools/compatibility</module>
     <module>tools/benchmarks</module>
+    <module>tools/benchmarks/etcd</module>
   </modules>
 
   <properties>

@@ -39,7 +39,6 @@
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>test-support</artifactId>
-      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>

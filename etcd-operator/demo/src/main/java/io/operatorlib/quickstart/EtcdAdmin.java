@@ -217,7 +217,7 @@ public final class EtcdAdmin {
     public boolean serves(String pod) {
         return client.find(PODS, key(pod))
                 .flatMap(access::clientUrl)
-                .map(ManualCluster::reads)
+                .map(MemberAccess::reads)
                 .orElse(false);
     }
 

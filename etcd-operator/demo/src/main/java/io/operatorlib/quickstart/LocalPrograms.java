@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -114,6 +115,11 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
         return Stream.concat(Stream.of(operator.resolve("target/classes")), libraries())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Options with which a killed operator restarts soon, however often it was killed. */
+    public static LocalClusterOptions withShortBackoff(LocalClusterOptions options) {
+        return options.backoff(Duration.ofMillis(100), Duration.ofSeconds(1));
     }
 
     /** The command that runs the operator outside a pod. */

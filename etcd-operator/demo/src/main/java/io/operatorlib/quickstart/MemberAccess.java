@@ -1,10 +1,15 @@
 package io.operatorlib.quickstart;
 
 import com.google.gson.JsonObject;
+import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.operatorlib.internal.json.Json;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Finds the client URLs at which this program reaches etcd members in their pods. */
 public interface MemberAccess {
@@ -23,6 +28,21 @@ public interface MemberAccess {
                 .target("dns:///" + address.replace("[", "%5B").replace("]", "%5D")) // a path has no brackets
                 .waitForReady(false)
                 .build();
+    }
+
+    /** Tells whether a member serves a linearizable read now. */
+    static boolean reads(String clientUrl) {
+        try (var client = client(clientUrl)) {
+            client.getKVClient()
+                    .get(ByteSequence.from("health", StandardCharsets.UTF_8))
+                    .get(400, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** As the operator has set it for etcdctl in the pod. */

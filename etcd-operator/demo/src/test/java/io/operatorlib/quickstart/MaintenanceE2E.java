@@ -253,7 +253,7 @@ class MaintenanceE2E {
                     ask(url, etcd -> etcd.getMaintenanceClient().moveLeader(successor));
                 }
                 ask(url, etcd -> etcd.getMaintenanceClient().defragmentMember(url));
-                Await.until("it serves again", () -> ManualCluster.reads(url));
+                Await.until("it serves again", () -> MemberAccess.reads(url));
             }
         }
 

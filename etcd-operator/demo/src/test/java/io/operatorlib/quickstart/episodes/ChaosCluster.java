@@ -14,7 +14,6 @@ import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.MemoryTempDir;
-import io.operatorlib.quickstart.OperatorCrashes;
 import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiproxy.ApiProxy;
@@ -99,7 +98,7 @@ final class ChaosCluster implements AutoCloseable {
         }
 
         LocalClusterOptions options() throws IOException {
-            var options = OperatorCrashes.withShortBackoff(ArchivedOperator.options(programs, folder))
+            var options = LocalPrograms.withShortBackoff(ArchivedOperator.options(programs, folder))
                     .through(network, PEERS);
             return disksAreSized ? options.withSizedVolumes() : options;
         }

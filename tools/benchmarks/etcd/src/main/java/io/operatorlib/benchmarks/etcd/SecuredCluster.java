@@ -1,4 +1,4 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import io.operatorlib.tls.Certificate;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
-import io.operatorlib.testing.cluster.LocalClusterOptions;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.MemberList;
 import io.operatorlib.testing.story.Teller;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -15,13 +15,8 @@ import java.util.stream.Collectors;
  * must reach its desired state, as Kubernetes and etcd show it: exactly the desired pods, voting members and volume claims, with
  * the same cluster ID as at the beginning; after the deletion, nothing.
  */
-public final class OperatorCrashes {
+final class OperatorCrashes {
     private static final String PERSISTENT = "  storage: {persistent: {size: 1Gi}}\n";
-
-    /** Short, because each kill waits for the restart. */
-    private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
-
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     private final EtcdAdmin admin;
     private final String etcdVersion;
@@ -35,11 +30,6 @@ public final class OperatorCrashes {
         this.admin = admin;
         this.etcdVersion = etcdVersion;
         this.random = new Random(seed);
-    }
-
-    /** Options with which a killed operator restarts soon, however often it was killed. */
-    public static LocalClusterOptions withShortBackoff(LocalClusterOptions options) {
-        return options.backoff(FIRST_BACKOFF, MAX_BACKOFF);
     }
 
     /**

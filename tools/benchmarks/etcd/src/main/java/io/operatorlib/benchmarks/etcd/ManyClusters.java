@@ -1,4 +1,4 @@
-package io.operatorlib.quickstart.scale;
+package io.operatorlib.benchmarks.etcd;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;

@@ -1,4 +1,4 @@
-package io.operatorlib.quickstart.scale;
+package io.operatorlib.benchmarks.etcd;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;

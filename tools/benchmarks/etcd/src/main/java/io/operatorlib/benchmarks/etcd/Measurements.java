@@ -1,6 +1,8 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import io.operatorlib.KubeApis;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.story.Teller;
@@ -61,7 +63,7 @@ public final class Measurements {
         Path folder = Files.createTempDirectory("operator-lib-");
         var options = programs.options(folder);
         try (var cluster =
-                LocalCluster.start(args[2].equals("kill") ? OperatorCrashes.withShortBackoff(options) : options)) {
+                LocalCluster.start(args[2].equals("kill") ? LocalPrograms.withShortBackoff(options) : options)) {
             var measurements = new Measurements(programs, folder, cluster);
             // with one replica, the process that reconciles is the one that is measured or killed
             measurements.admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml"))
@@ -194,7 +196,10 @@ public final class Measurements {
 
     /** The operator's process. */
     static Optional<ProcessHandle> operator() {
-        return ProcessHandle.allProcesses().filter(Measurements::isOperator).findFirst();
+        return ProcessHandle.current()
+                .descendants()
+                .filter(Measurements::isOperator)
+                .findFirst();
     }
 
     private static boolean isOperator(ProcessHandle process) {

@@ -1,4 +1,4 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;

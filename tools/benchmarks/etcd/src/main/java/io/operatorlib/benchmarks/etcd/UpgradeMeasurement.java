@@ -1,6 +1,9 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.LoadWriter;
+import io.operatorlib.quickstart.Upgrade;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Path;
 import java.time.Duration;

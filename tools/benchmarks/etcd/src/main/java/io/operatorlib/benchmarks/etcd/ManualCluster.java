@@ -1,17 +1,15 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
-import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.cluster.Member;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.JetcdEtcd;
 import io.operatorlib.etcd.MemberIds;
+import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.testing.cluster.process.Folders;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +22,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import testsupport.ChildProcess;
+import testsupport.Command;
 
 /**
  * A three-member etcd cluster without an operator, as the baseline for measurements: the processes are started directly, and each
@@ -39,7 +39,7 @@ final class ManualCluster implements AutoCloseable {
 
     private final Path folder;
     private Path etcd;
-    private final Map<Integer, Process> processes = new HashMap<>();
+    private final Map<Integer, ChildProcess> processes = new HashMap<>();
 
     private ManualCluster(Path etcd, Path folder) {
         this.etcd = etcd;
@@ -170,22 +170,7 @@ final class ManualCluster implements AutoCloseable {
     static void awaitReads(List<String> clientUrls) throws InterruptedException {
         var waiting = new ArrayList<>(clientUrls);
         while (!waiting.isEmpty()) {
-            waiting.removeIf(ManualCluster::reads);
-        }
-    }
-
-    /** Tells whether a member serves a linearizable read now. */
-    static boolean reads(String clientUrl) {
-        try (var client = MemberAccess.client(clientUrl)) {
-            client.getKVClient()
-                    .get(ByteSequence.from("health", StandardCharsets.UTF_8))
-                    .get(TRY_MILLIS, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (ExecutionException | TimeoutException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+            waiting.removeIf(MemberAccess::reads);
         }
     }
 
@@ -200,21 +185,13 @@ final class ManualCluster implements AutoCloseable {
     private void start(int number, String initialCluster, String state, String... options) throws IOException {
         String name = "m" + number;
         Files.createDirectories(folder);
-        var command = new ArrayList<>(List.of(
-                etcd.toString(),
-                "--name=" + name,
-                "--data-dir=" + folder.resolve(name),
-                "--listen-client-urls=" + client(number),
-                "--advertise-client-urls=" + client(number),
-                "--listen-peer-urls=" + peer(number),
-                "--initial-advertise-peer-urls=" + peer(number),
-                "--initial-cluster=" + initialCluster,
-                "--initial-cluster-token=" + TOKEN,
-                "--initial-cluster-state=" + state));
-        command.addAll(List.of(options));
-        var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(new File(folder.toFile(), name + ".log"))
+        // not Servers.etcd: the baseline has the timing and the fsync of the operator's members
+        var process = Command.of(etcd, "--name=" + name, "--data-dir=" + folder.resolve(name))
+                .with("--listen-client-urls=" + client(number), "--advertise-client-urls=" + client(number))
+                .with("--listen-peer-urls=" + peer(number), "--initial-advertise-peer-urls=" + peer(number))
+                .with("--initial-cluster=" + initialCluster, "--initial-cluster-token=" + TOKEN)
+                .with("--initial-cluster-state=" + state, options)
+                .log(folder.resolve(name + ".log"))
                 .start();
         processes.put(number, process);
     }
@@ -222,10 +199,9 @@ final class ManualCluster implements AutoCloseable {
     private void end(int number, Loss how) {
         var process = processes.remove(number);
         switch (how) {
-            case KILLED -> process.destroyForcibly();
-            case STOPPED -> process.destroy();
+            case KILLED -> process.close();
+            case STOPPED -> process.terminate().awaitExit();
         }
-        process.onExit().join();
     }
 
     /** A request that etcd may refuse for a while. */

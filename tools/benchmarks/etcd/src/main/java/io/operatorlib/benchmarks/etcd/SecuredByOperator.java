@@ -1,7 +1,9 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import com.google.gson.Gson;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.tls.Certificate;
 import java.net.URI;
 import java.util.Collections;

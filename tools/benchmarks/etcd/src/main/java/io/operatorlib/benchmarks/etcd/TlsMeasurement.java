@@ -1,9 +1,12 @@
-package io.operatorlib.quickstart;
+package io.operatorlib.benchmarks.etcd;
 
 import io.etcd.jetcd.Client;
 import io.grpc.netty.GrpcSslContexts;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.JetcdEtcd;
+import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.LoadWriter;
+import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.testing.story.Teller;
 import io.operatorlib.tls.Certificate;
 import java.io.ByteArrayInputStream;

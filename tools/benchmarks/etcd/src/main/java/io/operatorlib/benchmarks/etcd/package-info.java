@@ -1,0 +1,5 @@
+/** Measurements of the etcd operator. */
+@NullMarked
+package io.operatorlib.benchmarks.etcd;
+
+import org.jspecify.annotations.NullMarked;

@@ -98,9 +98,16 @@ final class ContinuousBackup {
         }
     }
 
+    boolean hasUntimedAfter(long revision) {
+        return segments().anyMatch(segment -> segment.last() > revision && segment.from() == null);
+    }
+
+    private Stream<Segment> segments() {
+        return objects().stream().flatMap(key -> Segment.parse(key).stream());
+    }
+
     private Optional<Instant> findTimeOf(long revision) {
-        return objects().stream()
-                .flatMap(key -> Segment.parse(key).stream())
+        return segments()
                 .filter(segment ->
                         segment.last() >= revision && segment.from() != null && hasSnapshot(segment.clusterId()))
                 .map(Segment::until)

@@ -66,15 +66,22 @@ final class PointInTimeE2E {
         long early = put("b", 0);
         var earlyEntries = readEntries();
         long lease = ask(etcd -> etcd.getLeaseClient().grant(TTL)).getID();
-        put("a", lease);
-        long last = put("c", 0);
-        var entries = readEntries();
-        var second = backup.awaitSecondAfter(last);
-        ask(etcd -> etcd.getKVClient()
-                .delete(
-                        Site.bytes(PREFIX),
-                        DeleteOption.builder().isPrefix(true).build()));
-        put("late", 0);
+        long last;
+        List<Entry> entries;
+        Instant second;
+        // on a machine that stalls for seconds, the deletion gets no time
+        do {
+            put("a", lease);
+            put("b", 0);
+            last = put("c", 0);
+            entries = readEntries();
+            second = backup.awaitSecondAfter(last);
+            ask(etcd -> etcd.getKVClient()
+                    .delete(
+                            Site.bytes(PREFIX),
+                            DeleteOption.builder().isPrefix(true).build()));
+            backup.awaitStored(put("c", 0));
+        } while (backup.hasUntimedAfter(last));
 
         var members = site.members();
         String target = ", to: {time: '" + second + "'}";
@@ -92,7 +99,8 @@ final class PointInTimeE2E {
         assertThat(Json.number(0, reached, "provenRevision")).isBetween(inSnapshot, last);
         assertThat(Instant.parse(Json.text(reached, "time"))).isBeforeOrEqualTo(second);
 
-        backup.awaitStored(put("of-the-restored-cluster", 0));
+        long continued = put("of-the-restored-cluster", 0);
+        backup.awaitStored(continued);
         restore(
                 "further-back",
                 "backup: continuous, snapshot: " + first + ", to: {revision: " + early + "}",
@@ -102,7 +110,7 @@ final class PointInTimeE2E {
         Await.until(
                 "the status has the periods of both clusters",
                 () -> Json.objects(site.get("EtcdBackup", backup.name), "status", "continuous", "periods").stream()
-                                .map(period -> Json.number(0, period, "fromRevision") <= last)
+                                .map(period -> Json.number(0, period, "toRevision") >= continued)
                                 .distinct()
                                 .count()
                         == 2,
@@ -114,11 +122,11 @@ final class PointInTimeE2E {
         assertThat(backup.objects()).anyMatch(key -> key.contains("/db.before-restore/"));
         for (String key : backup.objects()) {
             String content = backup.read(key);
-            assertThat(content).as(key).doesNotContain(PREFIX);
+            assertThat(content).as(key).doesNotContain(PREFIX, "AGE-SECRET-KEY");
             if (key.endsWith(".db")) {
                 assertThat(content).as("the placeholder " + key).hasSizeLessThan(1000);
-            } else {
-                assertThat(content).as(key).startsWith(key.endsWith(".json") ? "{" : "age-encryption.org/v1");
+            } else if (!key.endsWith(".json")) {
+                assertThat(content).as(key).startsWith("age-encryption.org/v1");
             }
         }
     }

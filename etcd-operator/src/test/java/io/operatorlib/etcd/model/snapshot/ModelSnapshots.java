@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.model.snapshot;
 
-import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.DataDir;
 import io.operatorlib.etcd.model.EtcdFlags;
@@ -234,7 +233,10 @@ public final class ModelSnapshots {
                 }
                 newest = new Snapshot(
                         newest.key(),
-                        model.agreed(Iterables.getLast(model.clusters())).keys());
+                        model.agreed(model.clusters().stream()
+                                        .reduce((older, newer) -> newer)
+                                        .orElseThrow())
+                                .keys());
             }
             fetched.put(file, newest);
             return report(newest, new ArrayList<>());

@@ -51,6 +51,14 @@ final class Follower implements AutoCloseable {
     private Source.@Nullable Changes watch;
     private long newest;
 
+    /** The last revision that may need fragments; 0 if none does. */
+    private long fragmentsUntil;
+
+    /** The revision after which a watch last fell silent. */
+    private long silentAfter;
+
+    private boolean afterGap;
+
     /** The ID of a cluster whose revision has gone back. */
     private String rewound = "";
 
@@ -125,6 +133,7 @@ final class Follower implements AutoCloseable {
     private Recording begin(String clusterId, long after, String cause) {
         endWatch();
         leases.clear();
+        fragmentsUntil = 0;
         LOG.info("recording changes clusterId=" + clusterId + " after=" + after + " cause=" + cause);
         var next = new Recording(inventory.folder(), new Source.Position(clusterId, after), spool, clock);
         recording = next;
@@ -135,11 +144,13 @@ final class Follower implements AutoCloseable {
         if (watch == null) {
             // one revision early: etcd accepts a watch from the revision of a compaction, and before 3.5.16 omits its
             // deletions
-            watch = etcd.watch(new Source.Position(current.clusterId(), current.received()));
+            long first = current.received() + (afterGap ? 1 : 0);
+            afterGap = false;
+            watch = etcd.watch(new Source.Position(current.clusterId(), first), fragmentsUntil > 0);
             silence.start(MAX_SILENCE);
         }
         var batches = watch.take();
-        boolean compacted = watch.isCompacted();
+        var state = watch.state();
         learnLeases(batches);
         for (var batch : batches) {
             if (!current.add(batch, leases)) {
@@ -147,14 +158,27 @@ final class Follower implements AutoCloseable {
                 return;
             }
         }
-        if (compacted) {
-            skipGap("compaction");
-            return;
+        if (state == Source.WatchState.OPEN) {
+            current.tick();
+            checkProgress(current, !batches.isEmpty());
+        } else if (state == Source.WatchState.TOO_LARGE && fragmentsUntil == 0) {
+            endWatch();
+            fragmentsUntil = etcd.readPosition().revision();
+        } else {
+            skipGap(state.name());
         }
-        current.tick();
-        if (!batches.isEmpty() || current.received() >= newest) {
+    }
+
+    private void checkProgress(Recording current, boolean delivered) {
+        if (fragmentsUntil > 0 && current.received() > fragmentsUntil && !current.isWithinRevision()) {
+            fragmentsUntil = 0;
+            endWatch();
+        } else if (delivered || current.received() >= newest) {
             silence.start(MAX_SILENCE);
+        } else if (silence.isOver() && silentAfter == current.received()) {
+            skipGap("silence");
         } else if (silence.isOver()) {
+            silentAfter = current.received();
             throw new SnapshotException(
                     Reason.EtcdUnreachable,
                     "the watch delivers nothing after revision " + current.received() + "; see etcd's log");
@@ -164,6 +188,7 @@ final class Follower implements AutoCloseable {
     private void skipGap(String cause) {
         String clusterId = readPosition().clusterId();
         begin(clusterId, newest, cause);
+        afterGap = true; // the present revision may be the one that cannot be received
     }
 
     private void learnLeases(List<Source.Batch> batches) {

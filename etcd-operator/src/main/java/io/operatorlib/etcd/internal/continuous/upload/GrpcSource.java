@@ -108,9 +108,10 @@ final class GrpcSource implements Source {
     }
 
     @Override
-    public Source.Changes watch(Source.Position first) {
+    public Source.Changes watch(Source.Position first, boolean inFragments) {
         var member = member();
-        return member.call(channel -> GrpcWatch.start(channel, first, member::explain, clock));
+        return member.call(channel ->
+                new GrpcWatch(channel, first.clusterId(), member::explain, clock).start(first.revision(), inFragments));
     }
 
     @Override
@@ -129,7 +130,7 @@ final class GrpcSource implements Source {
                         LeaseTimeToLiveRequest.newBuilder().setID(id).build()))
                 .toList());
         try {
-            return Uninterruptibles.getUninterruptibly(answers).stream()
+            return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(answers)).stream()
                     .map(answer -> new LogEntry.Lease(answer.getID(), answer.getGrantedTTL()))
                     .toList();
         } catch (ExecutionException e) {

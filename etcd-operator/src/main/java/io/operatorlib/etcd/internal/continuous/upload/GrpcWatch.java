@@ -1,8 +1,10 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
+import com.google.common.io.ByteStreams;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -11,22 +13,36 @@ import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.KnownLength;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A watch that asks etcd for more only while its reader keeps up. jetcd's own watch buffers without a limit. */
-final class GrpcWatch extends ClientCall.Listener<WatchResponse> implements Source.Changes {
-    /** Parsed, small events take several times their size. */
+/**
+ * A watch that asks etcd for more only while its reader keeps up. jetcd's own watch buffers without a limit.
+ *
+ * <p>Parsed, small events take ten times their size. So responses wait as bytes, and a large one is passed on in pieces.
+ */
+final class GrpcWatch extends ClientCall.Listener<byte[]> implements Source.Changes {
     private static final int MAX_WAITING_BYTES = 2 << 20;
+    private static final int PIECE_BYTES = 1 << 20;
 
-    /** A fragment is as large as the largest request that etcd accepts. A segment holds no larger event. */
+    /** The deletion of about 400,000 objects of Kubernetes. A segment holds no larger event. */
     private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     /** Collects responses, so that the reader does not wake for each write. */
@@ -36,19 +52,31 @@ final class GrpcWatch extends ClientCall.Listener<WatchResponse> implements Sour
     private static final int ALLOW_FRAGMENTS = 8;
     private static final int IS_FRAGMENT = 7;
 
-    private final ClientCall<WatchRequest, WatchResponse> call;
+    private static final MethodDescriptor<WatchRequest, byte[]> METHOD = WatchGrpc.getWatchMethod().toBuilder(
+                    WatchGrpc.getWatchMethod().getRequestMarshaller(), new Bytes())
+            .build();
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    private record Response(Instant seenAt, byte[] bytes) {}
+
+    private final ClientCall<WatchRequest, byte[]> call;
     private final String clusterId;
     private final Function<Status, SnapshotException> explain;
     private final InstantSource clock;
-    private final List<Source.Batch> waiting = new ArrayList<>();
-    private long waitingBytes;
-    private boolean compacted;
-    private @Nullable Status ended;
+    private final Queue<Response> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private volatile @Nullable Status ended;
+    private Source.WatchState state = Source.WatchState.OPEN;
 
-    private GrpcWatch(
-            Channel channel, String clusterId, Function<Status, SnapshotException> explain, InstantSource clock) {
+    /** How much of the first waiting response was passed on. */
+    private int offset;
+
+    /** Whether that response is a fragment. */
+    private boolean fragment;
+
+    GrpcWatch(Channel channel, String clusterId, Function<Status, SnapshotException> explain, InstantSource clock) {
         this.call = channel.newCall(
-                WatchGrpc.getWatchMethod(),
+                METHOD,
                 CallOptions.DEFAULT
                         .withMaxInboundMessageSize(MAX_RESPONSE_BYTES)
                         .withExecutor(MoreExecutors.directExecutor()));
@@ -57,94 +85,129 @@ final class GrpcWatch extends ClientCall.Listener<WatchResponse> implements Sour
         this.clock = clock;
     }
 
-    static GrpcWatch start(
-            Channel channel, Source.Position first, Function<Status, SnapshotException> explain, InstantSource clock) {
-        var watch = new GrpcWatch(channel, first.clusterId(), explain, clock);
+    GrpcWatch start(long revision, boolean inFragments) {
         var all = ByteString.copyFrom(new byte[1]);
-        watch.call.start(watch, new Metadata());
-        watch.call.sendMessage(WatchRequest.newBuilder()
+        call.start(this, new Metadata());
+        call.sendMessage(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(all)
                         .setRangeEnd(all)
-                        .setStartRevision(first.revision())
+                        .setStartRevision(revision)
                         .setUnknownFields(UnknownFieldSet.newBuilder()
-                                .mergeVarintField(ALLOW_FRAGMENTS, 1)
+                                .mergeVarintField(ALLOW_FRAGMENTS, inFragments ? 1 : 0)
                                 .build()))
                 .build());
-        watch.call.request(1);
-        return watch;
+        call.request(1);
+        return this;
     }
 
     @Override
-    public void onMessage(WatchResponse response) {
-        if (accept(response)) {
+    public void onMessage(byte[] response) {
+        boolean room = waitingBytes.addAndGet(response.length) < MAX_WAITING_BYTES;
+        waiting.add(new Response(clock.instant(), response));
+        if (room) {
             call.request(1);
         }
     }
 
-    /** Returns whether there is room for the next response. */
-    private synchronized boolean accept(WatchResponse response) {
-        if (!GrpcSource.clusterOf(response.getHeader()).equals(clusterId)) {
-            ended = Status.UNAVAILABLE;
-        } else if (response.getCompactRevision() != 0) {
-            compacted = true;
-        } else if (response.getCanceled()) {
-            // etcd refuses to create a watch of all keys only for the user's sake
-            ended = (response.getCreated() ? Status.PERMISSION_DENIED : Status.CANCELLED)
-                    .withDescription(response.getCancelReason());
-        } else {
-            if (response.getEventsCount() > 0) {
-                waiting.add(new Source.Batch(
-                        clock.instant(),
-                        response.getEventsList(),
-                        response.getUnknownFields().hasField(IS_FRAGMENT)));
-                waitingBytes += response.getSerializedSize();
-            }
-            return waitingBytes < MAX_WAITING_BYTES;
-        }
-        return false;
-    }
-
     @Override
-    public synchronized void onClose(Status status, Metadata trailers) {
-        if (ended == null) {
-            ended = status;
-        }
+    public void onClose(Status status, Metadata trailers) {
+        ended = status;
     }
 
     @Override
     public List<Source.Batch> take() {
-        if (!isFull()) {
+        if (waitingBytes.get() < PIECE_BYTES) {
             Uninterruptibles.sleepUninterruptibly(WAIT);
         }
-        List<Source.Batch> batches;
-        boolean paused;
-        synchronized (this) {
-            if (waiting.isEmpty() && ended != null) {
-                throw explain.apply(ended);
+        var end = ended;
+        if (end != null && waiting.isEmpty()) {
+            if (end.getCode() != Status.Code.RESOURCE_EXHAUSTED) {
+                throw explain.apply(end);
             }
-            batches = List.copyOf(waiting);
-            paused = isFull();
-            waiting.clear();
-            waitingBytes = 0;
+            state = Source.WatchState.TOO_LARGE;
         }
-        if (paused) {
-            call.request(1);
+        var batches = new ArrayList<Source.Batch>();
+        try {
+            int taken = 0;
+            while (taken < PIECE_BYTES && !waiting.isEmpty()) {
+                taken += parsePiece(waiting.element(), batches);
+            }
+        } catch (IOException e) {
+            throw explain.apply(Status.INTERNAL.withCause(e));
         }
         return batches;
     }
 
-    private synchronized boolean isFull() {
-        return waitingBytes >= MAX_WAITING_BYTES;
+    /** Returns its length. Any run of whole fields is a message, and the events are the last fields. */
+    private int parsePiece(Response response, List<Source.Batch> batches) throws IOException {
+        var bytes = response.bytes();
+        var fields = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
+        while (!fields.isAtEnd() && fields.getTotalBytesRead() < PIECE_BYTES) {
+            fields.skipField(fields.readTag());
+        }
+        int length = fields.getTotalBytesRead();
+        var piece = WatchResponse.parser().parseFrom(bytes, offset, length);
+        if (offset == 0) {
+            readHead(piece);
+        }
+        offset += length;
+        if (piece.getEventsCount() > 0) {
+            batches.add(new Source.Batch(response.seenAt(), piece.getEventsList(), fragment || offset < bytes.length));
+        }
+        if (offset == bytes.length) {
+            offset = 0;
+            waiting.remove();
+            long before = waitingBytes.getAndAdd(-bytes.length);
+            if (before >= MAX_WAITING_BYTES && before - bytes.length < MAX_WAITING_BYTES) {
+                call.request(1);
+            }
+        }
+        return length;
+    }
+
+    private void readHead(WatchResponse response) {
+        fragment = response.getUnknownFields().hasField(IS_FRAGMENT);
+        if (!GrpcSource.clusterOf(response.getHeader()).equals(clusterId)) {
+            throw explain.apply(Status.UNAVAILABLE);
+        }
+        if (response.getCompactRevision() != 0) {
+            state = Source.WatchState.COMPACTED;
+        } else if (response.getCanceled()) {
+            // etcd refuses to create a watch of all keys only if the user may not read them
+            throw explain.apply((response.getCreated() ? Status.PERMISSION_DENIED : Status.CANCELLED)
+                    .withDescription(response.getCancelReason()));
+        }
     }
 
     @Override
-    public synchronized boolean isCompacted() {
-        return compacted && waiting.isEmpty();
+    public Source.WatchState state() {
+        return state;
     }
 
     @Override
     public void close() {
         call.cancel("closed", null);
+    }
+
+    private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+        @Override
+        public InputStream stream(byte[] message) {
+            return new ByteArrayInputStream(message);
+        }
+
+        @Override
+        public byte[] parse(InputStream message) {
+            try {
+                if (!(message instanceof KnownLength)) {
+                    return message.readAllBytes();
+                }
+                var bytes = new byte[message.available()];
+                ByteStreams.readFully(message, bytes);
+                return bytes;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

@@ -87,6 +87,9 @@ final class MemberConnection implements AutoCloseable {
 
     SnapshotException explain(Status status) {
         String said = endpoint + ": " + EtcdErrors.message(status);
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return new SnapshotException(Reason.BadArgument, said + "; a continuous backup needs etcd 3.5 or newer");
+        }
         return isRefusal(status)
                 ? new SnapshotException(
                         Reason.EtcdCredentials,

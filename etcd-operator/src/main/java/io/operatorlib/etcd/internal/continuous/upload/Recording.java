@@ -89,6 +89,10 @@ final class Recording {
         return received;
     }
 
+    boolean isWithinRevision() {
+        return partial;
+    }
+
     /** Notes the result of a quorum read. */
     void confirm(long revision, Instant began) {
         reads.put(revision, began);

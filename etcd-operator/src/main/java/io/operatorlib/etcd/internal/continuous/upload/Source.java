@@ -23,13 +23,20 @@ interface Source {
     /** A hash of a member of this cluster. */
     record Proof(String clusterId, LogEntry.Hash hash) {}
 
+    enum WatchState {
+        OPEN,
+        /** etcd no longer has the next revision. */
+        COMPACTED,
+        /** The next response does not fit into memory. */
+        TOO_LARGE
+    }
+
     /** A watch of all keys. */
     interface Changes extends AutoCloseable {
         /** Returns what has arrived, after a short wait if nothing has. */
         List<Batch> take();
 
-        /** Whether the watch has ended, because etcd no longer has its next revision. */
-        boolean isCompacted();
+        WatchState state();
 
         @Override
         void close();
@@ -38,8 +45,12 @@ interface Source {
     /** A quorum read: the answer includes every write that was acknowledged before the call. */
     Position readPosition();
 
-    /** Watches on the member that answered last, beginning with this revision. */
-    Changes watch(Position first);
+    /**
+     * Watches on the member that answered last, beginning with this revision.
+     *
+     * @param inFragments only where it is needed: etcd takes quadratic time to divide a response, a minute for 150,000 deletions
+     */
+    Changes watch(Position first, boolean inFragments);
 
     List<LogEntry.Lease> readLeases(Set<Long> ids);
 

@@ -48,7 +48,12 @@ final class Uploader {
     /** Longer than the kubelet takes to update a mounted Secret. Variables change only with a restart of the container. */
     private static final Duration MAX_REFUSAL = Duration.ofMinutes(2);
 
-    private record Failure(SnapshotException cause, Instant since) {}
+    /** The last of a task's successive failures, with the times of the first one, and of the first refusal of credentials. */
+    private record Failure(SnapshotException cause, Instant since, Instant refusedSince) {
+        Failure next(SnapshotException latest, Instant now) {
+            return new Failure(latest, since, isRefusal(latest) ? Comparators.min(refusedSince, now) : refusedSince);
+        }
+    }
 
     private final Follower follower;
     private final Inspector inspector;
@@ -103,7 +108,11 @@ final class Uploader {
                 LOG.warning(
                         "failed, and retrying task=" + task + " reason=" + e.reason() + " message=" + e.getMessage());
             }
-            failures.put(task, new Failure(e, before == null ? clock.instant() : before.since()));
+            var now = clock.instant();
+            failures.put(
+                    task,
+                    Objects.requireNonNullElse(before, new Failure(e, now, Instant.MAX))
+                            .next(e, now));
             return task == Task.FOLLOW && e.reason() != Reason.EtcdUnreachable ? AFTER_REFUSAL : task.afterFailure;
         }
     }
@@ -120,16 +129,20 @@ final class Uploader {
         });
     }
 
-    private boolean hasLasted(Failure failure, Duration time) {
-        return !clock.instant().isBefore(failure.since().plus(time));
+    private static boolean isRefusal(SnapshotException cause) {
+        return cause.reason() == Reason.EtcdCredentials || cause.reason() == Reason.WrongCredentials;
+    }
+
+    private boolean hasLasted(Instant since, Duration time) {
+        return !clock.instant().minus(time).isBefore(since);
     }
 
     /** The refusal of credentials that only a restart can replace. */
     Optional<SnapshotException> findLastingRefusal() {
         return failures.values().stream()
-                .filter(failure -> hasLasted(failure, MAX_REFUSAL))
+                .filter(failure -> hasLasted(failure.refusedSince(), MAX_REFUSAL))
                 .map(Failure::cause)
-                .filter(cause -> cause.reason() == Reason.EtcdCredentials || cause.reason() == Reason.WrongCredentials)
+                .filter(Uploader::isRefusal)
                 .findFirst();
     }
 
@@ -147,7 +160,7 @@ final class Uploader {
                 .forEach(time -> completeAt = Comparators.max(completeAt, time));
         var lag = Duration.between(completeAt.equals(Instant.EPOCH) ? started : completeAt, clock.instant());
         var failure = failures.values().stream()
-                .filter(any -> any.cause().reason() != Reason.EtcdUnreachable || hasLasted(any, FAILOVER))
+                .filter(any -> any.cause().reason() != Reason.EtcdUnreachable || hasLasted(any.since(), FAILOVER))
                 .map(Failure::cause)
                 .findFirst();
         List<String> present = List.of();

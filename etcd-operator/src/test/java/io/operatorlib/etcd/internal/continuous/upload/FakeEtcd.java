@@ -19,6 +19,8 @@ final class FakeEtcd implements Source {
     String clusterId = "a1";
     long revision = 1;
     long compacted;
+    long largeRevision;
+    boolean sendsFragments;
     String users = "off";
     boolean alarm;
     boolean down;
@@ -71,8 +73,9 @@ final class FakeEtcd implements Source {
     }
 
     @Override
-    public Source.Changes watch(Source.Position first) {
+    public Source.Changes watch(Source.Position first, boolean inFragments) {
         openWatches++;
+        sendsFragments = inFragments;
         return new Source.Changes() {
             private long next = first.revision();
             private boolean broken;
@@ -84,7 +87,7 @@ final class FakeEtcd implements Source {
                 var events = history.tailMap(next).values().stream()
                         .flatMap(List::stream)
                         .toList();
-                if (watchIsSilent || isCompacted() || events.isEmpty()) {
+                if (watchIsSilent || state() != Source.WatchState.OPEN || events.isEmpty()) {
                     return List.of();
                 }
                 next = revision + 1;
@@ -95,8 +98,11 @@ final class FakeEtcd implements Source {
             }
 
             @Override
-            public boolean isCompacted() {
-                return next < compacted;
+            public Source.WatchState state() {
+                if (next <= largeRevision && !inFragments) {
+                    return Source.WatchState.TOO_LARGE;
+                }
+                return next < compacted ? Source.WatchState.COMPACTED : Source.WatchState.OPEN;
             }
 
             @Override

@@ -12,6 +12,7 @@ import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
 import io.operatorlib.tls.Certificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -253,6 +254,40 @@ final class FollowIT {
 
             assertThat(countSnapshots()).isOne();
             assertRestores(etcd);
+        }
+    }
+
+    @Test
+    void aLargeDeletionCostsEtcdLittle() throws IOException {
+        try (var etcd = startEtcd("--max-txn-ops=10000")) {
+            IntStream.range(0, 15).forEach(count -> etcd.putMany(count * 10_000, 10_000));
+            try (var uploader = follow(etcd.url())) {
+                uploader.awaitStored(1);
+                double before = readCpuSeconds(etcd);
+                etcdctl(etcd, "del", "k", "--prefix");
+                uploader.awaitReceived(etcd.revision());
+
+                assertThat(readCpuSeconds(etcd) - before).isLessThan(10);
+            }
+            assertThat(countSnapshots()).isOne();
+            assertRestores(etcd);
+        }
+    }
+
+    private static double readCpuSeconds(EtcdServer etcd) throws IOException {
+        try (var in = URI.create(etcd.url() + "/metrics").toURL().openStream()) {
+            return Double.parseDouble(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("(?s).*\nprocess_cpu_seconds_total (\\S+).*", "$1"));
+        }
+    }
+
+    @Test
+    void anEtcdThatCannotShowChangesOfUsersIsReported() throws IOException {
+        try (var etcd = EtcdServer.start(Programs.etcd(4), work);
+                var uploader = follow(etcd.url())) {
+            assertThat(uploader.await(report -> report.clusterId() != null && report.reason() != null)
+                            .message())
+                    .contains("etcd 3.5");
         }
     }
 

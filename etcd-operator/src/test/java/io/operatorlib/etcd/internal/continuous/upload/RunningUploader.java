@@ -25,7 +25,7 @@ import testsupport.Loopback;
 
 /** {@code snapshot follow} in a thread of this process, observed through {@code GET /status}. */
 final class RunningUploader implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final String host = Loopback.host();
     private final Progress progress = new Progress();

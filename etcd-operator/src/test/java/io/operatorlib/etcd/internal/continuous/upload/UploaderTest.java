@@ -119,6 +119,20 @@ final class UploaderTest {
     }
 
     @Test
+    void fragmentsAreUsedOnlyUntilALargeRevisionHasPassed() throws IOException {
+        etcd.largeRevision = 2;
+        rig.write(1);
+        rig.idle(5);
+        assertThat(etcd.sendsFragments).isTrue();
+
+        rig.write(1);
+        rig.idle(6);
+
+        assertThat(etcd.sendsFragments).isFalse();
+        rig.assertEachEventIsStoredOnce();
+    }
+
+    @Test
     void halfARevisionIsNeverStored() throws IOException {
         rig.write(1);
         etcd.write(2, 0);
@@ -184,7 +198,7 @@ final class UploaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"compaction", "hole", "backlog", "restore", "lost segment"})
+    @ValueSource(strings = {"compaction", "hole", "silence", "backlog", "restore", "lost segment"})
     void aGapCausesOneSnapshotAndANewPeriod(String cause) {
         rig.write(20);
         switch (cause) {
@@ -194,6 +208,11 @@ final class UploaderTest {
                 etcd.compacted = etcd.revision;
             }
             case "hole" -> etcd.revision++;
+            case "silence" -> {
+                etcd.watchIsSilent = true;
+                rig.write(130);
+                heal();
+            }
             case "backlog" -> {
                 rig.restart(Spool.MAX_BYTES);
                 etcd.revision += Follower.MAX_BACKLOG + 1;
@@ -318,6 +337,8 @@ final class UploaderTest {
 
     @Test
     void refusedCredentialsEndTheProgramAfterTwoMinutes() {
+        rig.store.failure = Reason.StoreUnavailable;
+        rig.write(200);
         rig.store.failure = Reason.WrongCredentials;
         rig.write(100);
         assertThat(rig.uploader.findLastingRefusal()).isEmpty();

@@ -48,8 +48,9 @@ public final class ManifestReader {
     private static void checkIdentity(JsonObject object, String place) {
         for (String field : List.of("apiVersion", "kind", "metadata.name")) {
             if (Json.text(object, field.split("\\.")).isEmpty()) {
-                throw new IllegalArgumentException(place + " has no " + field
-                        + ". Give plain manifests; render Helm charts and kustomizations first.");
+                throw new IllegalArgumentException(
+                        place + " has no " + field + ". Give plain manifests with apiVersion, kind and metadata.name;"
+                                + " render Helm charts and kustomizations first.");
             }
         }
     }

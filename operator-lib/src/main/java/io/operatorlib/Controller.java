@@ -103,10 +103,18 @@ public record Controller<S, T>(
      * @hidden
      */
     public sealed interface Relation<S, T, V> {
-        /** The object alone tells. */
+        /**
+         * The object alone tells.
+         *
+         * @hidden
+         */
         record Mapper<S, T, V>(Function<V, Set<ResourceKey>> keys) implements Relation<S, T, V> {}
 
-        /** The resource tells, for example by a selector or by a name in its spec. */
+        /**
+         * The resource tells, for example by a selector or by a name in its spec.
+         *
+         * @hidden
+         */
         record Concerns<S, T, V>(BiPredicate<Resource<S, T>, V> test) implements Relation<S, T, V> {}
     }
 

@@ -11,7 +11,11 @@ import java.util.function.Function;
 @Deprecated(since = "0.1.0")
 public sealed interface Fact<F> {
 
-    /** The state is known. */
+    /**
+     * The state is known.
+     *
+     * @hidden
+     */
     record Known<F>(F value) implements Fact<F> {}
 
     /**
@@ -19,6 +23,7 @@ public sealed interface Fact<F> {
      *
      * @param why for people, in a few words
      * @param asking whether it is {@linkplain ExternalState.Unknown#pending pending}
+     * @hidden
      */
     record Unknown<F>(String why, boolean asking) implements Fact<F> {}
 

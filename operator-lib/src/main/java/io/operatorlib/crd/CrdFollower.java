@@ -66,7 +66,11 @@ public final class CrdFollower {
     private int restored;
     private long lastRestored;
 
-    /** Receives the state of the CRD, in the follower's thread. */
+    /**
+     * Receives the state of the CRD, in the follower's thread.
+     *
+     * @hidden
+     */
     public interface Listener {
         /**
          * The CRD lacks something that it had before. No client should write objects of its kind.
@@ -82,7 +86,11 @@ public final class CrdFollower {
         void complete() throws InterruptedException;
     }
 
-    /** Completes a CRD with what is known only while the operator runs, such as certificates. */
+    /**
+     * Completes a CRD with what is known only while the operator runs, such as certificates.
+     *
+     * @hidden
+     */
     @FunctionalInterface
     public interface Source {
         Crd get() throws InterruptedException;

@@ -73,6 +73,7 @@ public final class StorageMigration {
      * @param complete whether no object is stored in another version any more
      * @param written the number of objects for which this run has requested a write
      * @param refused the first objects that were refused, each with the API server's reason
+     * @hidden
      */
     public record Report(boolean complete, long written, List<String> refused) {
         public Report {

@@ -7,7 +7,11 @@ package io.operatorlib.testing;
  */
 @Deprecated(since = "0.1.0")
 public final class BlindSpots {
-    /** In how many ways each event is missed. */
+    /**
+     * In how many ways each event is missed.
+     *
+     * @hidden
+     */
     public enum Ways {
         /** In each way. */
         EACH,

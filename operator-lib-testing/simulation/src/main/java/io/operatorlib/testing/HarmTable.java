@@ -38,7 +38,11 @@ public record HarmTable(
         return (Findings<Failure>) failures;
     }
 
-    /** A run that failed. */
+    /**
+     * A run that failed.
+     *
+     * @hidden
+     */
     public record Failure(HarmPoint point, String moment, String message) implements FaultReport.Failure {}
 
     /** The same as {@link FaultReport#summary}. */

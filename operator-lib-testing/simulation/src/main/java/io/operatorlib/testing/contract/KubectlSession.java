@@ -37,6 +37,7 @@ public record KubectlSession(String head, List<Step> steps) {
      *
      * @param command for {@code sh -c}
      * @param printed standard output, then standard error, and last the exit code in brackets
+     * @hidden
      */
     public record Step(String command, String printed) {}
 

@@ -38,7 +38,11 @@ public interface HttpExchange {
      */
     Wire upgrade() throws IOException;
 
-    /** Both directions of a connection. Two threads may read and write. */
+    /**
+     * Both directions of a connection. Two threads may read and write.
+     *
+     * @hidden
+     */
     record Wire(InputStream in, OutputStream out) {}
 
     /** Whether the client has closed the connection; waits for a millisecond to find out. */

@@ -49,8 +49,8 @@ public final class ManifestReader {
         for (String field : List.of("apiVersion", "kind", "metadata.name")) {
             if (Json.text(object, field.split("\\.")).isEmpty()) {
                 throw new IllegalArgumentException(
-                        place + " has no " + field + ". Give plain manifests with apiVersion, kind and metadata.name;"
-                                + " render Helm charts and kustomizations first.");
+                        place + " has no " + field
+                                + ". Give plain manifests with apiVersion, kind and metadata.name; render Helm charts and kustomizations first.");
             }
         }
     }

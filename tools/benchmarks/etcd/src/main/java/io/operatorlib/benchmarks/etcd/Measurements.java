@@ -7,6 +7,7 @@ import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.story.Teller;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -203,14 +204,14 @@ public final class Measurements {
     }
 
     private static boolean isOperator(ProcessHandle process) {
-        return process.info()
-                        .command()
-                        .map(command -> command.endsWith("/java"))
-                        .orElse(false)
-                && process.info()
-                        .arguments()
-                        .map(all -> List.of(all).contains(LocalPrograms.OPERATOR))
-                        .orElse(false);
+        try {
+            // ProcessHandle reports no arguments of a command line that is longer than 4 KB
+            String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
+            List<String> words = List.of(line.split("\0", -1));
+            return words.get(0).endsWith("/java") && words.contains(LocalPrograms.OPERATOR);
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     static void until(String what, Teller.Goal goal) throws Exception {

@@ -130,7 +130,8 @@ final class HelmChartIT {
         var made = monitoring(helm, """
                 {podMonitors: {enabled: true, labels: {release: stack}, interval: 15s},
                  alerts: {enabled: true, labels: {team: sre}, alertLabels: {route: db, severity: none},
-                   disabled: [EtcdBackupMissing, EtcdBackupFailing, EtcdBackupTooOld, EtcdDiskSlow], docsUrl: "https://example.com/manual/"},
+                   disabled: [EtcdBackupMissing, EtcdBackupFailing, EtcdBackupTooOld, EtcdBackupKeyMissing,
+                     EtcdContinuousBackupBehind, EtcdDiskSlow], docsUrl: "https://example.com/manual/"},
                  dashboards: {enabled: true, labels: {grafana_dashboard: "true"}, annotations: {folder: etcd}}}
                 labels: {team: all}
                 watchNamespaces: ["123"]

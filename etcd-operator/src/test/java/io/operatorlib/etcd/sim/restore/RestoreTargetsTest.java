@@ -48,6 +48,13 @@ class RestoreTargetsTest {
         long old = cluster.state().newest();
         create("EtcdRestore", "back", STORE + ", to: {}");
         reports("EtcdRestore", "back", "needs exactly one");
+        cluster.kubernetes()
+                .patch(
+                        path("EtcdRestore").replace("/v1/", "/v1beta2/") + "/back",
+                        "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}");
+        assertThat(Json.at(get("EtcdRestore", "back"), "spec", "to"))
+                .as("after a write of v1beta2")
+                .isNotNull();
         edit("to: {revision: 7}", "KeyMissing.*has ended");
         edit(KEYS, "TargetUnavailable.*has ended");
         edit("to: {latest: true}", "needs exactly one");

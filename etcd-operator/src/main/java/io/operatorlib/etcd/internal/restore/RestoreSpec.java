@@ -9,8 +9,8 @@ import io.operatorlib.crd.Rule;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.spec.EmptyValues;
-import io.operatorlib.etcd.internal.cluster.spec.RestorePoint;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.RestoreSource.Point;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotPod;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
@@ -109,7 +109,7 @@ public record RestoreSpec(
         @Nullable
         SnapshotEncryption encryption,
 
-        @Description(RestorePoint.DESCRIPTION) @Nullable RestorePoint to) {
+        @Description(Point.DESCRIPTION) @Nullable Point to) {
 
     /** The kind with this spec. */
     public static final Kind<RestoreSpec, RestoreStatus> KIND =

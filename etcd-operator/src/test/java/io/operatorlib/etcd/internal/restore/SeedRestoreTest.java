@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.RestorePoint;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
@@ -71,7 +70,7 @@ class SeedRestoreTest {
     @ParameterizedTest
     @ValueSource(strings = {"2030-12-24T14:07:30Z", "2030-12-24t14:07:30.000z", "2030-12-24 15:07:30+01:00\n"})
     void theProgramGetsATimeInUtc(String time) {
-        assertThat(new RestorePoint(time, null, false).argument()).isEqualTo("2030-12-24T14:07:30Z");
+        assertThat(new RestoreSource.Point(time, null, false).argument()).isEqualTo("2030-12-24T14:07:30Z");
     }
 
     @Test

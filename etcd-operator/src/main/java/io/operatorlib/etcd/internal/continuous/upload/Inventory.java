@@ -150,6 +150,16 @@ final class Inventory {
                 .sum();
     }
 
+    synchronized long countSinceLastSnapshot() {
+        var last = snapshots.stream()
+                .map(Manifest::time)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        return segments.keySet().stream()
+                .filter(any -> any.until().isAfter(last))
+                .count();
+    }
+
     private Stream<Segment> findAfter(String clusterId, long revision) {
         return segments.keySet().stream()
                 .filter(any -> any.last() > revision && any.clusterId().equals(clusterId));

@@ -22,6 +22,9 @@ final class Keeper {
     /** A replay needs disk for all changes since its snapshot. */
     static final long MAX_REPLAY_BYTES = 1L << 30;
 
+    /** More than a day has. A replay makes a request for each, and retention deletes only up to a snapshot. */
+    private static final int MAX_REPLAY_SEGMENTS = 20_000;
+
     /** One request, which shows whether the schedule has added or deleted a snapshot. */
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(15);
 
@@ -185,6 +188,7 @@ final class Keeper {
             return Optional.of(Cause.USERS);
         }
         return inventory.weighReplay(origin.clusterId()) > MAX_REPLAY_BYTES
+                        || inventory.countSinceLastSnapshot() > MAX_REPLAY_SEGMENTS
                 ? Optional.of(Cause.SIZE)
                 : Optional.empty();
     }

@@ -1,12 +1,17 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
+import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
-/** Chooses the segments that no kept snapshot precedes. So a chain only ever loses its beginning, after the snapshot there is gone. */
+/** Chooses the segments that no kept snapshot precedes, or that are too many. A chain only ever loses its beginning, up to a snapshot. */
 final class Retention {
+    /** A week of constant writes. The uploader and a restore have the names of all segments in memory. */
+    static final int MAX_SEGMENTS = 125_000;
+
     private Retention() {}
 
     /** @param present the ID of the living cluster. Without a snapshot of it, the listing may be wrong, and nothing expires. */
@@ -18,10 +23,19 @@ final class Retention {
         if (newest.isEmpty()) {
             return List.of();
         }
+        var oldest = segments.stream()
+                .map(Segment::until)
+                .sorted(Comparator.reverseOrder())
+                .skip(MAX_SEGMENTS)
+                .findFirst()
+                .map(surplus -> Comparators.min(surplus, newest.get()))
+                .orElse(Instant.MIN);
+        var bases =
+                snapshots.stream().filter(any -> !any.time().isBefore(oldest)).toList();
         // a later segment may be another uploader's, whose snapshot is under way
         return segments.stream()
                 .filter(segment -> segment.until().isBefore(newest.get()))
-                .filter(segment -> snapshots.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
+                .filter(segment -> bases.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
                 .sorted(Comparator.comparing(Segment::until))
                 .toList();
     }

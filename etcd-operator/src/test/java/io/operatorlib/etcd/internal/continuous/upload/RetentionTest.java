@@ -73,6 +73,21 @@ final class RetentionTest {
     }
 
     @Test
+    void aWeekOfSegmentsCausesASnapshotAndExpiresThoseBeforeItButNoSnapshot() {
+        var last = before.get(before.size() - 1);
+        for (int i = 1; i <= 125_000; i++) {
+            var idle = new Segment(last.folder(), last.clusterId(), 41, 41, rig.now, rig.now.plusSeconds(5), "");
+            rig.store.put(idle.key(), new byte[0]);
+            rig.now = idle.until();
+        }
+        rig.idle(3);
+
+        assertThat(rig.snapshots).hasSize(3).allMatch(rig.store.objects::containsKey);
+        assertThat(before).noneMatch(old -> rig.store.objects.containsKey(old.key()));
+        assertThat(rig.report().storedRevision()).isEqualTo(41);
+    }
+
+    @Test
     void theSegmentsFromBeforeARestoreGoWithTheirLastSnapshot() {
         rig.etcd.clusterId = "b2";
         rig.write(30);

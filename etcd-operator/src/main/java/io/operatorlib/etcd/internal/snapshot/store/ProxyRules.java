@@ -22,9 +22,10 @@ final class ProxyRules {
                     .or(() -> variable(secret, scheme + "_proxy"))
                     .ifPresent(url -> proxies.put(scheme, parse(url, secret)));
         }
-        // in stored resources, ".example.com" includes the host example.com
-        String declared = Objects.toString(options.noProxy(), "").replaceAll("(^|[,\\s])[*]?[.]", "$1");
-        exceptions = declared + "," + variable(secret, "no_proxy").orElse("");
+        // in stored resources and their pod templates, ".example.com" includes the host example.com
+        String declared = Objects.toString(options.noProxy(), "") + ","
+                + variable(secret, "no_proxy").orElse("");
+        exceptions = declared.replaceAll("(^|[,\\s])[*]?[.]", "$1");
     }
 
     private static Optional<String> variable(StoreSecret secret, String name) {

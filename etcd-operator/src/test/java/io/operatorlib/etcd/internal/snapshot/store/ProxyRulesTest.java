@@ -10,8 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ProxyRulesTest {
     @ParameterizedTest
-    @CsvSource({"'', .example.com, false", "'', example.com, true", "'a, .example.com', '', true"})
-    void aLeadingDotLeavesOutTheHostItselfOnlyInTheVariable(String field, String variable, boolean direct) {
+    @CsvSource({
+        "'', .example.org, false",
+        "'', .example.com, true",
+        "'', example.com, true",
+        "'a, .example.com', '', true"
+    })
+    void aDomainWithALeadingDotIncludesTheHostItself(String field, String variable, boolean direct) {
         var options = new StoreOptions(
                 null,
                 null,

@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 
 /**
  * The command {@code restore} of the operator's program, which the init containers of a restored member run before and after
@@ -45,15 +44,20 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class RestoreCommand {
     private static final String SNAPSHOT = "snapshot.db";
 
-    private final Path data;
-    private final Path scratch;
-    private final List<String> rest;
+    @Option(names = "--data-dir", required = true)
+    Path data = Path.of("");
 
-    private RestoreCommand(CommandLine.ParseResult parsed) {
-        data = parsed.matchedOption("--data-dir").getValue();
-        scratch = parsed.matchedOption("--scratch").getValue();
-        rest = parsed.unmatched();
-    }
+    @Option(names = "--scratch", required = true)
+    Path scratch = Path.of("");
+
+    /** Negative if an earlier release has made the pod. */
+    @Option(names = "--revision")
+    long revision = -1;
+
+    @CommandLine.Unmatched
+    List<String> rest = new ArrayList<>();
+
+    private RestoreCommand() {}
 
     /**
      * Runs the command.
@@ -67,24 +71,15 @@ public final class RestoreCommand {
 
     /** @param snapshot runs the command {@code snapshot} with these arguments */
     static int run(List<String> arguments, PrintStream err, ToIntFunction<List<String>> snapshot) {
-        var spec = CommandSpec.create()
-                .addOption(OptionSpec.builder("--data-dir")
-                        .type(Path.class)
-                        .required(true)
-                        .build())
-                .addOption(OptionSpec.builder("--scratch")
-                        .type(Path.class)
-                        .required(true)
-                        .build())
-                .addOption(OptionSpec.builder("--revision").type(Long.class).build());
-        spec.parser().expandAtFiles(false).stopAtUnmatched(true).unmatchedArgumentsAllowed(true);
+        var command = new RestoreCommand();
         try {
-            var parsed =
-                    new CommandLine(spec).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+            new CommandLine(command)
+                    .setExpandAtFiles(false)
+                    .setStopAtUnmatched(true)
+                    .parseArgs(arguments.stream().skip(1).toArray(String[]::new));
             return switch (arguments.get(0)) {
-                case "fetch" -> new RestoreCommand(parsed).fetch(snapshot);
-                case "finish" ->
-                    new RestoreCommand(parsed).finish(parsed.matchedOptionValue("--revision", -1L), snapshot);
+                case "fetch" -> command.fetch(snapshot);
+                case "finish" -> command.finish(snapshot);
                 default -> printUsage(err);
             };
         } catch (CommandLine.ParameterException e) {
@@ -118,8 +113,7 @@ public final class RestoreCommand {
         return snapshot.applyAsInt(fetch);
     }
 
-    /** @param revision negative if an earlier release has made the pod */
-    private int finish(long revision, ToIntFunction<List<String>> snapshot) throws IOException {
+    private int finish(ToIntFunction<List<String>> snapshot) throws IOException {
         if (!Files.exists(data)) {
             // a cluster that starts empty continues no other, and its revisions must not say so
             if (revision >= 0 && !EmptySnapshot.isAt(scratch.resolve(SNAPSHOT))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.etcd.internal.snapshot.StoreFront.Answer;
 import io.operatorlib.etcd.internal.snapshot.Stores.Kind;
 import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
+import io.operatorlib.etcd.internal.snapshot.store.TunnelProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.operatorlib.etcd.internal.snapshot.StoreFront.Answer;
 import io.operatorlib.etcd.internal.snapshot.StoreFront.Call;
 import io.operatorlib.etcd.internal.snapshot.Stores.Kind;
+import io.operatorlib.etcd.internal.snapshot.store.TunnelProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.internal.snapshot;
+package io.operatorlib.etcd.internal.snapshot.store;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -15,20 +15,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** An HTTP proxy on loopback with a password. It leads {@link #HIDDEN} to a port on loopback, and knows no other address. */
-final class TunnelProxy implements AutoCloseable {
+public final class TunnelProxy implements AutoCloseable {
     /** Nothing listens there, so a client that does not use the proxy fails. */
-    static final String HIDDEN = "127.0.0.1:1";
+    public static final String HIDDEN = "127.0.0.1:1";
 
-    static final Map<String, String> LOGIN = Map.of("proxy-username", "user", "proxy-password", "p@ss:word");
+    public static final Map<String, String> LOGIN = Map.of("proxy-username", "user", "proxy-password", "p@ss:word");
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final int port;
 
     /** What clients have asked for. */
-    final List<String> targets = new CopyOnWriteArrayList<>();
+    public final List<String> targets = new CopyOnWriteArrayList<>();
 
-    TunnelProxy(int port) throws IOException {
+    public TunnelProxy(int port) throws IOException {
         this.port = port;
         run(() -> {
             while (true) {
@@ -38,11 +38,11 @@ final class TunnelProxy implements AutoCloseable {
         });
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port();
     }
 

@@ -2,10 +2,13 @@ package io.operatorlib.testing.neighbours;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1CronJobSpec;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1JobStatus;
+import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
@@ -17,6 +20,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -24,6 +28,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosReport;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Neighbour;
 import io.operatorlib.testing.neighbours.Apps.Spec;
@@ -97,16 +102,53 @@ class OrdinaryOperatorsTest {
                         .reconcile(seen -> seen.owned(V1Secret.class).isEmpty()
                                 ? Apps.reported(seen).create(new V1Secret().metadata(seen.childMeta("login")))
                                 : Apps.reported(seen)));
-        for (Neighbour other : Neighbour.values()) {
-            scenario = other == Neighbour.NEW_UID ? scenario : scenario.withoutNeighbour(other, "not the subject");
-        }
-        var report = Chaos.of(1).neighbours(scenario);
+        var report = runBeside(Neighbour.NEW_UID, scenario);
         assertThat(report.line()).contains("1 of the runs, which passed only by a condition");
         assertThat(report.table().lines())
                 .filteredOn(row -> row.contains("passed only by reporting"))
                 .singleElement()
                 .asString()
                 .contains("Orphan", "Reconciled");
+    }
+
+    @Test
+    void aRecreatedResourceDoesNotInheritWhatTheOperatorRemembered() {
+        var scenario = Apps.scenario(
+                "generates its Secret",
+                ports -> Controller.of(Apps.KIND)
+                        .owns(V1Secret.class)
+                        .reconcile(seen -> Apps.reported(seen)
+                                .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                                        .password("password"))));
+
+        assertThat(runBeside(Neighbour.NEW_UID, scenario).table())
+                .contains("created again at once")
+                .doesNotContain("passed only by reporting");
+    }
+
+    @Test
+    void aNameOf63CharactersIsTooLongForACronJob() {
+        var scenario = Apps.scenario(
+                "applies a CronJob",
+                ports -> Controller.of(Apps.KIND).owns(V1CronJob.class).reconcile(seen -> {
+                    var pod = new V1PodTemplateSpec()
+                            .spec(Apps.template(seen).getSpec().restartPolicy("Never"));
+                    var job = new V1JobTemplateSpec().spec(new V1JobSpec().template(pod));
+                    return Apps.reported(seen)
+                            .apply(new V1CronJob()
+                                    .metadata(seen.ownedMeta(seen.meta().name()))
+                                    .spec(new V1CronJobSpec().schedule("@daily").jobTemplate(job)));
+                }));
+
+        assertThat(runBeside(Neighbour.LONGEST_NAME, scenario).table())
+                .contains("63 characters (passed only by reporting");
+    }
+
+    private static ChaosReport runBeside(Neighbour only, ChaosScenario<SimCluster> scenario) {
+        for (Neighbour other : Neighbour.values()) {
+            scenario = other == only ? scenario : scenario.withoutNeighbour(other, "not the subject");
+        }
+        return Chaos.of(1).neighbours(scenario);
     }
 
     static ChaosScenario<SimCluster> createsAChildWithARandomName() {

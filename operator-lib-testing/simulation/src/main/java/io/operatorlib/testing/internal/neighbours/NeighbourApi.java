@@ -2,6 +2,7 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.Sim;
@@ -98,8 +99,10 @@ final class NeighbourApi {
         var meta = new JsonObject();
         meta.addProperty("name", id.name());
         for (String field : List.of("labels", "annotations")) {
-            Optional.ofNullable(Json.at(manifest, "metadata", field)).ifPresent(value -> meta.add(field, value));
+            Optional.ofNullable(Json.at(object, "metadata", field)).ifPresent(value -> meta.add(field, value));
         }
+        // a user's manifest lacks these; with them, a generated Secret would count as lost and a Job as done
+        Json.object(meta, "annotations").keySet().removeIf(key -> key.startsWith(Remembered.PREFIX));
         object.add("metadata", meta);
         object.remove("status");
         kind(id.resource()).ifPresent(kind -> {

@@ -29,7 +29,7 @@ final class BuiltInValidation {
             case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet" -> WorkloadRules.check(checks, kind, spec);
             case "ReplicationController" -> replicationController(checks, spec);
             case "Job" -> WorkloadRules.job(checks, spec, SPEC);
-            case "CronJob" -> WorkloadRules.cronJob(checks, spec);
+            case "CronJob" -> WorkloadRules.cronJob(checks, Json.string(Json.object(object, "metadata"), "name"), spec);
             case "Service" -> ServiceRules.check(checks, spec);
             case "Endpoints" -> ServiceRules.endpoints(checks, object);
             case "EndpointSlice" -> ServiceRules.slice(checks, object);

@@ -31,6 +31,9 @@ final class WorkloadRules {
             "persistentVolumeClaimRetentionPolicy",
             "minReadySeconds");
 
+    /** The names of its Jobs have eleven more characters, and must fit into a label. */
+    private static final int LONGEST_CRON_JOB_NAME = 52;
+
     private WorkloadRules() {}
 
     static void check(Checks checks, String kind, JsonObject spec) {
@@ -237,7 +240,7 @@ final class WorkloadRules {
         }
     }
 
-    static void cronJob(Checks checks, JsonObject spec) {
+    static void cronJob(Checks checks, String name, JsonObject spec) {
         String schedule = Json.string(spec, "schedule");
         if (checks.present(spec, "schedule", SPEC) && !schedule.startsWith("@")) {
             String[] fields = schedule.strip().split("\\s+");
@@ -250,6 +253,12 @@ final class WorkloadRules {
         }
         checks.supported(spec, "concurrencyPolicy", SPEC, List.of("Allow", "Forbid", "Replace"));
         job(checks, Json.object(spec, "jobTemplate", "spec"), SPEC.child("jobTemplate", "spec"));
+        if (name.length() > LONGEST_CRON_JOB_NAME) {
+            checks.invalid(
+                    Path.of("metadata").child("name"),
+                    name,
+                    "must be no more than " + LONGEST_CRON_JOB_NAME + " characters");
+        }
     }
 
     /** Validates the numbers in a status: none is negative, and no part exceeds the total. */

@@ -353,8 +353,8 @@ public final class SimCluster {
     /** Changes the spec of an existing resource as the user. Fields that the Java type lacks stay, unless they are in a changed list. */
     public <S> void edit(Kind<S, ?> kind, String name, UnaryOperator<S> change) {
         S spec = get(kind, name)
-                .orElseThrow(() -> new IllegalStateException(
-                        "cannot edit the " + kind.kind() + " " + name + ": it does not exist"))
+                .orElseThrow(() -> new IllegalStateException("cannot edit the " + kind.kind() + " " + name
+                        + ": it does not exist. If another edit deletes it, use SimCluster.patchIfThere"))
                 .spec();
         JsonObject before = Manifests.of(kind, name, spec); // first, because the function may modify its argument
         patch(

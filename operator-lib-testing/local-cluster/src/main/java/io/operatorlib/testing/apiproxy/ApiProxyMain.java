@@ -38,29 +38,50 @@ public final class ApiProxyMain {
         @Parameters(index = "1", paramLabel = "PROXIED", description = "the kubeconfig to write, for the proxy")
         Path proxied;
 
-        @Option(names = "--seed", description = "decides on the order and the times of faults")
+        @Option(names = "--seed", paramLabel = "NUMBER", description = "decides on the order and the times of faults")
         long seed = 1;
 
-        @Option(names = "--every", description = "from the beginning of one fault to that of the next")
+        @Option(
+                names = "--every",
+                paramLabel = "DURATION",
+                description = "from the beginning of one fault to that of the next")
         Duration every = Duration.ofSeconds(10);
 
-        @Option(names = "--longest", description = "maximum duration of a fault")
+        @Option(names = "--longest", paramLabel = "DURATION", description = "maximum duration of a fault")
         Duration longest = Duration.ofSeconds(3);
 
-        @Option(names = "--for", description = "duration of the run; until Ctrl-C by default")
+        @Option(names = "--for", paramLabel = "DURATION", description = "duration of the run; until Ctrl-C by default")
         @Nullable
         Duration duration;
 
-        @Option(names = "--namespace", description = "limits faults to watches and to requests in this namespace")
+        @Option(
+                names = "--namespace",
+                paramLabel = "NAME",
+                description = "limits faults to watches and to requests in this namespace")
         @Nullable
         String namespace;
 
-        @Option(names = "--listen", description = "address to listen on")
+        @Option(names = "--listen", paramLabel = "ADDRESS", description = "address to listen on")
         InetAddress address = InetAddress.getLoopbackAddress();
 
-        @Option(names = "--pod-kubeconfig", description = "also write one for pods, with their service account's token")
+        @Option(
+                names = "--pod-kubeconfig",
+                paramLabel = "FILE",
+                description = "also write one for pods, with their service account's token")
         @Nullable
         Path podKubeconfig;
+
+        void checkFiles() throws IOException {
+            if (!Files.isReadable(kubeconfig)) {
+                throw new IllegalArgumentException("there is no file " + kubeconfig + " that can be read");
+            }
+            for (Path output : podKubeconfig == null ? List.of(proxied) : List.of(proxied, podKubeconfig)) {
+                if (Files.exists(output) && Files.isSameFile(output, kubeconfig)) {
+                    throw new IllegalArgumentException(
+                            "the cluster's kubeconfig " + output + " would be overwritten: name another file to write");
+                }
+            }
+        }
 
         boolean concerns(Call call) {
             return call.verb().equals("watch") || namespace == null || namespace.equals(call.namespace());
@@ -73,9 +94,7 @@ public final class ApiProxyMain {
         ApiProxy before;
         try {
             settings = CommandLines.parse(new Settings(), arguments);
-            if (!Files.isReadable(settings.kubeconfig)) {
-                throw new IllegalArgumentException("there is no file " + settings.kubeconfig + " that can be read");
-            }
+            settings.checkFiles();
             before = ApiProxy.before(settings.kubeconfig, new ApiServerHttps.Listen(settings.address, 0, List.of()));
         } catch (IllegalArgumentException | IllegalStateException e) {
             System.err.println(e.getMessage());

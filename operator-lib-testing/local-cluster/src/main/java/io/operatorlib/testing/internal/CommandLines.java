@@ -1,5 +1,8 @@
 package io.operatorlib.testing.internal;
 
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
 import picocli.CommandLine;
 
 /** Parses the arguments of the test kit's programs. Of a repeated option, the last value counts. */
@@ -9,10 +12,16 @@ public final class CommandLines {
     /**
      * Fills an object that has the annotations of picocli.
      *
-     * @throws IllegalArgumentException with the mistake and the usage in its message
+     * @throws IllegalArgumentException with the mistake and the usage in its message; for {@code --help}, only the usage
      */
     public static <T> T parse(T options, String... arguments) {
-        var parser = new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
+        var parser = new CommandLine(options)
+                .setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false)
+                .registerConverter(Duration.class, CommandLines::parseDuration);
+        if (List.of(arguments).contains("--help")) {
+            throw new IllegalArgumentException(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
+        }
         try {
             parser.parseArgs(arguments);
             return options;
@@ -20,6 +29,14 @@ public final class CommandLines {
             // picocli adds the signature of a setter to its message
             String mistake = (e.getCause() instanceof IllegalArgumentException cause ? cause : e).getMessage();
             throw new IllegalArgumentException(mistake + "\n" + parser.getUsageMessage(CommandLine.Help.Ansi.OFF), e);
+        }
+    }
+
+    private static Duration parseDuration(String text) {
+        try {
+            return Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(text + " is no duration, such as PT10S or PT5M", e);
         }
     }
 }

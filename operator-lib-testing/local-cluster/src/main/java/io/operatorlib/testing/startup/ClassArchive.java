@@ -52,19 +52,23 @@ public final class ClassArchive {
     @Command(name = "ClassArchive")
     @SuppressWarnings("NullAway.Init") // picocli sets the parameters
     static final class Arguments {
-        @Parameters(index = "0", paramLabel = "FOLDER")
+        @Parameters(index = "0", paramLabel = "FOLDER", description = "has all jars in lib, and gets the archive")
         Path folder;
 
-        @Parameters(index = "1", paramLabel = "MAIN_CLASS")
+        @Parameters(index = "1", paramLabel = "MAIN_CLASS", description = "of the operator")
         String mainClass;
 
-        @Parameters(index = "2..*", arity = "1..*", paramLabel = "MANIFEST")
+        @Parameters(
+                index = "2..*",
+                arity = "1..*",
+                paramLabel = "MANIFEST",
+                description = "resources for the operator to reconcile")
         List<String> manifests;
 
-        @Option(names = "--webhook-port", paramLabel = "PORT")
+        @Option(names = "--webhook-port", paramLabel = "PORT", description = "of its webhooks; any free one by default")
         int webhookPort;
 
-        @Option(names = "--perform-actions")
+        @Option(names = "--perform-actions", description = "calls the handlers of external actions")
         boolean performsActions;
     }
 

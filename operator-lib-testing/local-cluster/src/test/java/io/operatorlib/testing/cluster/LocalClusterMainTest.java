@@ -26,7 +26,12 @@ class LocalClusterMainTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--port 70000, --port 70000: a port", "--image a, a = is missing", "--prot 1, Unknown option"})
+    @CsvSource({
+        "--port 70000, --port 70000: a port",
+        "--image a, a = is missing",
+        "--prot 1, Unknown option",
+        "--help, Usage:"
+    })
     void aMistakeIsReportedWithTheUsage(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> parse(line))

@@ -3,16 +3,12 @@ package com.example.site;
 import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1ConfigMapVolumeSource;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.openapi.models.V1DeploymentSpec;
-import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
-import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.ActionContext;
 import io.operatorlib.ActionRejectedException;
@@ -24,6 +20,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Pods;
 import io.operatorlib.Resource;
 import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
@@ -132,22 +129,13 @@ public final class SiteOperator {
                 .command(List.of("httpd", "-f", "-p", "8080", "-h", "/www"))
                 .addVolumeMountsItem(new V1VolumeMount().name("files").mountPath("/www"));
         // a pod template that changes with the files, so that the Deployment rolls out changed files
+        var meta = new V1ObjectMeta().putAnnotationsItem("example.com/files", Resources.contentHash(files));
+        var volume = Pods.configMapVolume("files", seen.spec().files());
         var template = new V1PodTemplateSpec()
-                .metadata(new V1ObjectMeta()
-                        .labels(labels(seen))
-                        .putAnnotationsItem("example.com/files", Resources.contentHash(files)))
-                .spec(new V1PodSpec()
-                        .addContainersItem(httpd)
-                        .addVolumesItem(new V1Volume()
-                                .name("files")
-                                .configMap(new V1ConfigMapVolumeSource()
-                                        .name(seen.spec().files()))));
-        return new V1Deployment()
-                .metadata(seen.ownedMeta(seen.meta().name()))
-                .spec(new V1DeploymentSpec()
-                        .replicas(seen.spec().replicas())
-                        .selector(new V1LabelSelector().matchLabels(labels(seen)))
-                        .template(template));
+                .metadata(meta)
+                .spec(new V1PodSpec().addContainersItem(httpd).addVolumesItem(volume));
+        int replicas = seen.spec().replicas();
+        return Resources.deployment(seen.ownedMeta(seen.meta().name()), labels(seen), replicas, template);
     }
 
     private static V1Service service(Observed<SiteSpec, SiteStatus> seen) {

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.replay;
 
+import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
@@ -10,6 +11,7 @@ import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -33,17 +35,25 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
             long revision,
             @Nullable Instant time) {}
 
-    Point chooseLatest() {
-        var newest = SnapshotChoice.of(stored.listing(), own).orElseThrow();
-        var chain = stored.chains().stream()
+    /** @param named whether the user has named a snapshot, and with it the etcd cluster */
+    Point chooseLatest(boolean named) {
+        var chains = stored.chains();
+        var newest = SnapshotChoice.of(omitUnneeded(chains), own).orElseThrow();
+        var chain = chains.stream()
                 .filter(any -> stored.snapshotsOf(any).anyMatch(newest::equals))
                 .findFirst()
                 .orElseThrow();
+        var end = Comparators.max(findEnd(chain, newest), newest.manifest().time());
+        var withSnapshot = chains.stream().map(Chain::clusterId).collect(Collectors.toSet());
         if (stored.segments().stream()
-                .anyMatch(any -> any.clusterId().equals(chain.clusterId()) && any.last() > chain.last())) {
+                .anyMatch(any -> any.clusterId().equals(chain.clusterId())
+                        ? any.last() > chain.last()
+                        : !named
+                                && !withSnapshot.contains(any.clusterId())
+                                && any.until().isAfter(end))) {
             throw new SnapshotException(
                     Reason.TargetUnavailable,
-                    "the latest changes follow a gap, and no snapshot does. The last revision that can be restored is "
+                    "the latest changes follow a gap or a restore, and no snapshot does. The last revision that can be restored is "
                             + chain.last());
         }
         var time = chain.segments().stream()
@@ -51,6 +61,26 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 .map(Segment::until)
                 .max(Comparator.naturalOrder());
         return new Point(chain, newest, chain.last(), time.orElse(null));
+    }
+
+    /** Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. */
+    private Catalog.Listing omitUnneeded(List<Chain> chains) {
+        var snapshots = new ArrayList<>(stored.listing().snapshots());
+        chains.stream()
+                .filter(chain ->
+                        stored.snapshotsOf(chain).anyMatch(any -> any.manifest().verified()))
+                .flatMap(stored::snapshotsOf)
+                .filter(any -> !any.manifest().verified())
+                .forEach(snapshots::remove);
+        return new Catalog.Listing(
+                snapshots, stored.listing().unreadable(), stored.listing().withoutManifest());
+    }
+
+    private static Instant findEnd(Chain chain, Snapshot base) {
+        return chain.segments().stream()
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(base.manifest().time());
     }
 
     Point choose(long revision) {
@@ -92,21 +122,35 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         if (run.stream().allMatch(any -> any.until().isBefore(time))) {
             return Optional.empty();
         }
-        return run.stream()
+        var begun = run.stream()
                 .filter(any -> !Objects.requireNonNull(any.from()).isAfter(time))
-                .max(Comparator.comparing(Segment::until))
-                .map(segment -> {
-                    var revision = new AtomicLong(segment.last());
-                    if (segment.until().isAfter(time) && segment.after() < segment.last()) {
-                        source.read(segment, entry -> {
-                            if (entry instanceof LogEntry.Change change
-                                    && change.seenAt().isAfter(time)) {
-                                revision.accumulateAndGet(change.event().getKv().getModRevision() - 1, Math::min);
-                            }
-                        });
-                    }
-                    return revision.get();
-                });
+                .sorted(Comparator.comparing(Segment::until).reversed())
+                .toList();
+        for (int i = 0; i < begun.size(); i++) {
+            try {
+                return Optional.of(readRevision(begun.get(i), time));
+            } catch (SnapshotException e) {
+                // a second backup in the path may have other keys
+                if (e.reason() != Reason.KeyMissing
+                        || i + 1 == begun.size()
+                        || begun.get(i + 1).until().isBefore(time)) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private long readRevision(Segment segment, Instant time) {
+        var revision = new AtomicLong(segment.last());
+        if (segment.until().isAfter(time) && segment.after() < segment.last()) {
+            source.read(segment, entry -> {
+                if (entry instanceof LogEntry.Change change && change.seenAt().isAfter(time)) {
+                    revision.accumulateAndGet(change.event().getKv().getModRevision() - 1, Math::min);
+                }
+            });
+        }
+        return revision.get();
     }
 
     /** A change of users takes no revision, so a snapshot from before the time is better than a later one of the same revision. */
@@ -128,10 +172,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
             return owned.get(0);
         }
         var first = points.get(0);
-        var end = first.chain().segments().stream()
-                .map(Segment::until)
-                .max(Comparator.naturalOrder())
-                .orElse(first.base().manifest().time());
+        var end = findEnd(first.chain(), first.base());
         if (points.size() == 1
                 && stored.listing().snapshots().stream()
                         .noneMatch(any -> isOwn(any) && any.manifest().time().isBefore(end))) {

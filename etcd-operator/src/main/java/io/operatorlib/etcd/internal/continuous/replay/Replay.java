@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,11 @@ final class Replay {
     private void appendSegments(SegmentSource source) {
         int later = 0;
         int empty = 0;
+        SnapshotException locked = null;
         for (var segment : point.chain().segments()) {
+            if (segment.after() > reached) {
+                break;
+            }
             empty = segment.last() > reached ? 0 : empty + (segment.last() == reached ? 1 : 0);
             if (segment.last() < reached || empty > MOST_EMPTY_SEGMENTS) {
                 continue;
@@ -73,9 +78,11 @@ final class Replay {
             try {
                 append(segment, source);
             } catch (SnapshotException e) {
-                boolean ofThisFile = e.reason() == Reason.Damaged
-                        || e.reason() == Reason.KeyMissing
-                        || e.reason() == Reason.SnapshotMissing;
+                if (e.reason() == Reason.KeyMissing) {
+                    locked = e; // a second backup in the path may have the same changes, with other keys
+                    continue;
+                }
+                boolean ofThisFile = e.reason() == Reason.Damaged || e.reason() == Reason.SnapshotMissing;
                 if (!ofThisFile || (!complete && segment.last() > reached)) {
                     throw e;
                 }
@@ -83,6 +90,9 @@ final class Replay {
                     return; // the target does not need it, but every later hash does
                 }
             }
+        }
+        if (reached < point.revision()) {
+            throw Objects.requireNonNull(locked);
         }
     }
 

@@ -53,6 +53,7 @@ public final class ReplayCommand {
     private final SnapshotStore store;
     private final SegmentSource source;
     private final Optional<String> namedSnapshot;
+    private final Instant began = Instant.now();
 
     private ReplayCommand(Arguments arguments, Progress progress, SnapshotStore store, Optional<String> namedSnapshot) {
         this.arguments = arguments;
@@ -90,16 +91,36 @@ public final class ReplayCommand {
     private PointChoice.Point choose(String to) {
         var own = arguments.list("--own");
         if (to.equals("latest")) {
-            return new PointChoice(list(), own, source).chooseLatest();
+            var stored = list(true);
+            if (stored.segments().isEmpty()) { // the continuous backup may be another one in the path
+                stored = Optional.of(list(false))
+                        .filter(all -> !all.segments().isEmpty())
+                        .orElse(stored);
+            }
+            return new PointChoice(stored, own, source).chooseLatest(namedSnapshot.isPresent());
         }
+        try {
+            return chooseExact(to, own, true);
+        } catch (SnapshotException e) {
+            if (e.reason() != Reason.TargetUnavailable
+                    || arguments.find("--owner").isEmpty()) {
+                throw e;
+            }
+            return chooseExact(to, own, false); // a listing also shows the periods of other and of deleted backups
+        }
+    }
+
+    private PointChoice.Point chooseExact(String to, List<String> own, boolean ofOwner) {
         if (to.matches("[0-9]{1,18}")) {
             long revision = Long.parseLong(to);
-            return new PointChoice(await(segment -> segment.last() >= revision, UNTIL_CHANGE_IS_STORED), own, source)
+            return new PointChoice(
+                            await(segment -> segment.last() >= revision, UNTIL_CHANGE_IS_STORED, ofOwner), own, source)
                     .choose(revision);
         }
         var time = parseTime(to);
         var patience = time.isAfter(Instant.now().plus(UNTIL_CHANGE_IS_STORED)) ? Duration.ZERO : UNTIL_NEXT_SEGMENT;
-        return new PointChoice(await(segment -> !segment.until().isBefore(time), patience), own, source).choose(time);
+        return new PointChoice(await(segment -> !segment.until().isBefore(time), patience, ofOwner), own, source)
+                .choose(time);
     }
 
     private static Instant parseTime(String text) {
@@ -113,10 +134,10 @@ public final class ReplayCommand {
     }
 
     /** Gives a running uploader the time to store a target that has only just passed. */
-    private StoredChanges await(Predicate<Segment> reachesTarget, Duration patience) {
-        var end = Instant.now().plus(patience);
+    private StoredChanges await(Predicate<Segment> reachesTarget, Duration patience, boolean ofOwner) {
+        var end = began.plus(patience);
         while (true) {
-            var stored = list();
+            var stored = list(ofOwner);
             var now = Instant.now();
             boolean running = stored.segments().stream()
                     .anyMatch(any -> any.until().plus(UNTIL_NEXT_SEGMENT).isAfter(now));
@@ -128,7 +149,7 @@ public final class ReplayCommand {
         }
     }
 
-    private StoredChanges list() {
+    private StoredChanges list(boolean ofOwner) {
         var all = new Catalog(store, arguments.cluster()).list();
         var listing = namedSnapshot
                 .map(key -> new Catalog.Listing(
@@ -137,7 +158,10 @@ public final class ReplayCommand {
                                 .toList(),
                         List.of(),
                         List.of()))
-                .or(() -> arguments.find("--owner").map(owner -> SnapshotChoice.limitTo(owner, all)))
+                .or(() -> arguments
+                        .find("--owner")
+                        .filter(any -> ofOwner)
+                        .map(owner -> SnapshotChoice.limitTo(owner, all)))
                 .orElse(all);
         if (listing.snapshots().isEmpty()) {
             throw new SnapshotException(

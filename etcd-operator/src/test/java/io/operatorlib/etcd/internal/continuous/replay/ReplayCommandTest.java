@@ -11,6 +11,8 @@ import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.continuous.log.SegmentWriter;
 import io.operatorlib.etcd.internal.snapshot.EmptySnapshot;
 import io.operatorlib.etcd.internal.snapshot.Run;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,13 +42,24 @@ final class ReplayCommandTest {
     }
 
     private void storeSnapshot(String clusterId) throws IOException {
-        var file = Files.createDirectories(store.resolve("shop/db")).resolve(clusterId + ".db");
+        storeSnapshot(clusterId, clusterId, 1, true, "hourly");
+    }
+
+    private void storeSnapshot(String name, String clusterId, long revision, boolean verified, String backup)
+            throws IOException {
+        var file = Files.createDirectories(store.resolve("shop/db")).resolve(name + ".db");
         EmptySnapshot.write(file);
-        Files.writeString(file.resolveSibling(clusterId + ".json"), """
-                {"format": 1, "cluster": "shop/db", "clusterId": "%s", "takenAt": "1970-01-01T00:00:01Z", "sizeBytes": %d, "sha256": "%s",
-                 "revision": 1, "version": "3.5.0", "verified": true, "verification": "verified", "owner": "shop/hourly"}
+        Files.writeString(file.resolveSibling(name + ".json"), """
+                {"format": 1, "cluster": "shop/db", "clusterId": "%s", "takenAt": "%s", "sizeBytes": %d, "sha256": "%s",
+                 "revision": %d, "version": "3.5.0", "verified": %b, "verification": "verified", "owner": "shop/%s"}
                 """.formatted(
-                        clusterId, Files.size(file), Hashing.sha256().hashBytes(Files.readAllBytes(file))));
+                        clusterId,
+                        Instant.ofEpochSecond(revision),
+                        Files.size(file),
+                        Hashing.sha256().hashBytes(Files.readAllBytes(file)),
+                        revision,
+                        verified,
+                        backup));
     }
 
     private Path storeSegment(String name, LogEntry... more) throws IOException {
@@ -162,6 +176,67 @@ final class ReplayCommandTest {
         assertThat(replay("7", "--own=a", "--from=file://" + store + "/shop/db/b.db")
                         .text("clusterId"))
                 .isEqualTo("b");
+    }
+
+    @Test
+    void theStateBeforeARestoreIsNotTheLatestWhileTheRestoredClusterLacksASnapshot() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSegment("b-7-9-7000-9000");
+
+        assertThat(replay("latest").exitCode()).isOne();
+        assertThat(replay("latest").text("message")).contains("no snapshot").endsWith(" 3");
+        assertThat(replay("latest", "--from=file://" + store + "/shop/db/a.db").number("revision"))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aSnapshotWithoutAQuorumDoesNotKeepTheLatestChangesFromBeingRestored() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 4, false, "hourly");
+        assertThat(replay("latest").reason()).isEqualTo("SnapshotAmbiguous");
+
+        storeSegment("a-3-4-3000-4000");
+
+        assertThat(replay("latest").exitCode()).isZero();
+        assertThat(readKeys()).containsExactly("k2", "k3", "k4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "1970-01-01T00:00:02Z"})
+    void aListedPeriodOfAFormerBackupIsRestoredThroughItsSuccessor(String to) throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 9, true, "renamed");
+
+        assertThat(replay(to, "--owner=shop/renamed").exitCode()).isZero();
+        assertThat(readKeys()).containsExactly("k2");
+    }
+
+    @Test
+    void theLatestStateHasTheChangesOfAllBackupsInThePath() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 1, true, "nightly");
+
+        assertThat(replay("latest", "--owner=shop/nightly").number("revision")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "4", "1970-01-01T00:00:04Z"})
+    void segmentsWithAnotherKeyAreNotNeededIfOthersHaveTheirChanges(String to, @TempDir Path secret)
+            throws IOException {
+        var other = Encoding.of(Optional.of(TestKey.mount(secret, TestKey.generate())), Optional.empty());
+        var plain = storeSegment("a-1-4-1000-4900");
+        try (var out = other.encode(Files.newOutputStream(Path.of(plain + ".age")))) {
+            Files.copy(plain, out);
+        }
+        Files.delete(plain);
+        storeSegment("a-1-2-1000-2000");
+        storeSegment("a-3-4-3000-4500");
+        assertThat(replay(to).reason()).isEqualTo("KeyMissing");
+
+        storeSegment("a-2-3-2000-3000");
+
+        assertThat(replay(to).exitCode()).isZero();
+        assertThat(readKeys()).containsExactly("k2", "k3", "k4");
     }
 
     @ParameterizedTest

@@ -33,6 +33,10 @@ public record Segment(
             "(.+)/([0-9a-f]{1,16})-(\\d{1,18})-(\\d{1,18})-(\\d{1,15}|untimed)-(\\d{1,15})\\.seg((?:\\.gz)?(?:\\.age)?)");
 
     public Segment {
+        // shared strings more than halve the memory for the 17,000 segments of each day
+        folder = folder.intern();
+        clusterId = clusterId.intern();
+        suffix = suffix.intern();
         from = from == null ? null : from.truncatedTo(ChronoUnit.MILLIS);
         until = until.truncatedTo(ChronoUnit.MILLIS);
     }

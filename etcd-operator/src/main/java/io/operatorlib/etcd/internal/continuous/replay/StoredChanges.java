@@ -7,6 +7,7 @@ import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,16 +15,14 @@ import java.util.stream.Stream;
 public record StoredChanges(Catalog.Listing listing, List<Segment> segments) {
     /** Lists the segments of all backups that have a snapshot in the listing. */
     public static StoredChanges list(SnapshotStore store, String cluster, Catalog.Listing listing) {
-        return new StoredChanges(
-                listing,
-                listing.snapshots().stream()
-                        .flatMap(snapshot ->
-                                Stream.ofNullable(snapshot.manifest().owner()))
-                        .map(owner -> Segment.folderOf(cluster, owner))
-                        .distinct()
-                        .flatMap(folder -> store.list(folder).stream())
-                        .flatMap(item -> Segment.parse(item.key()).stream())
-                        .toList());
+        var segments = new ArrayList<Segment>();
+        listing.snapshots().stream()
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.manifest().owner()))
+                .map(owner -> Segment.folderOf(cluster, owner))
+                .distinct()
+                .forEach(folder ->
+                        store.scan(folder, item -> Segment.parse(item.key()).ifPresent(segments::add)));
+        return new StoredChanges(listing, segments);
     }
 
     public List<Period> periods() {

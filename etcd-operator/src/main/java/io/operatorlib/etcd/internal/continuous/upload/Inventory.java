@@ -4,17 +4,15 @@ import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +24,15 @@ final class Inventory {
 
     private final String folder;
 
-    /** The segments, each with the room that a replay needs for it. */
-    private Map<Segment, Long> segments = new LinkedHashMap<>();
-
-    private final Set<Segment> addedDuringListing = new HashSet<>();
+    private final Map<Segment, Entry> segments = new LinkedHashMap<>();
     private final NavigableMap<Instant, List<String>> keys = new TreeMap<>();
     private List<Manifest> snapshots = List.of();
     private @Nullable List<Periods.Chain> chains;
     private boolean known;
+    private int listing;
+
+    /** The room that a replay needs for a segment, and the number of the last listing during which it was seen. */
+    private record Entry(long weight, int listing) {}
 
     Inventory(String folder) {
         this.folder = folder;
@@ -48,45 +47,26 @@ final class Inventory {
     }
 
     synchronized void beginListing() {
-        addedDuringListing.clear();
+        listing++;
     }
 
-    synchronized void endListing(
-            List<Manifest> manifests, List<SnapshotStore.Item> items, Map<Instant, List<String>> listedKeys) {
-        var before = segments;
-        segments = new LinkedHashMap<>();
-        for (var item : items) {
-            Segment.parse(item.key())
-                    .map(this::shareStrings)
-                    .ifPresent(segment -> segments.put(
-                            segment,
-                            Objects.requireNonNullElse(
-                                    before.remove(segment),
-                                    item.size() * (segment.suffix().startsWith(".gz") ? COMPRESSION : 1))));
-        }
-        before.keySet().retainAll(addedDuringListing);
-        segments.putAll(before);
+    /** Takes one segment at a time, because a month has half a million. */
+    synchronized void addListed(Segment segment, long size) {
+        var before = segments.get(segment);
+        long estimate = size * (segment.suffix().startsWith(".gz") ? COMPRESSION : 1);
+        segments.put(segment, new Entry(before == null ? estimate : before.weight(), listing));
+    }
+
+    synchronized void endListing(List<Manifest> manifests, Map<Instant, List<String>> listedKeys) {
+        segments.values().removeIf(entry -> entry.listing() != listing);
         keys.putAll(listedKeys);
         snapshots = manifests;
         chains = null;
         known = true;
     }
 
-    /** Halves the memory for the 17,000 segments of each day. */
-    private Segment shareStrings(Segment parsed) {
-        return new Segment(
-                folder,
-                parsed.clusterId().intern(),
-                parsed.after(),
-                parsed.last(),
-                parsed.from(),
-                parsed.until(),
-                parsed.suffix().intern());
-    }
-
     synchronized void add(Segment segment, long weight) {
-        segments.put(segment, weight);
-        addedDuringListing.add(segment);
+        segments.put(segment, new Entry(weight, listing));
         chains = null;
     }
 
@@ -146,7 +126,8 @@ final class Inventory {
                 .max()
                 .orElse(0);
         return findAfter(clusterId, newest)
-                .mapToLong(segment -> segments.getOrDefault(segment, 0L))
+                .mapToLong(
+                        segment -> Objects.requireNonNull(segments.get(segment)).weight())
                 .sum();
     }
 
@@ -158,6 +139,17 @@ final class Inventory {
         return segments.keySet().stream()
                 .filter(any -> any.until().isAfter(last))
                 .count();
+    }
+
+    /** Whether the latest state needs a file that none of these keys opens. */
+    synchronized boolean needsOtherKeys(String clusterId, List<String> present) {
+        return snapshots.stream()
+                .filter(any -> any.clusterId().equals(clusterId))
+                .limit(1)
+                .flatMap(newest -> Stream.concat(
+                        Stream.of(newest.keys()),
+                        findAfter(clusterId, newest.revision()).map(segment -> keysAt(segment.until()))))
+                .anyMatch(set -> !set.isEmpty() && Collections.disjoint(set, present));
     }
 
     private Stream<Segment> findAfter(String clusterId, long revision) {

@@ -9,6 +9,7 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +48,14 @@ final class Keeper {
     /** After this time an unfinished upload belongs to a process that is gone. */
     private static final Duration ABANDONED = Duration.ofDays(1);
 
+    /** A restore avoids an unverified snapshot, which is common while members join. So many in a row have a lasting cause. */
+    private static final int MAX_UNVERIFIED = 4;
+
     private enum Cause {
         GAP,
         USERS,
+        KEYS,
+        UNVERIFIED,
         SIZE
     }
 
@@ -117,12 +123,16 @@ final class Keeper {
         inventory.beginListing();
         var notes = new Notes(store, inventory.folder());
         storedUsers = notes.readUsers();
-        var items = store.list(inventory.folder());
+        var others = new ArrayList<SnapshotStore.Item>();
+        store.scan(
+                inventory.folder(),
+                item -> Segment.parse(item.key())
+                        .ifPresentOrElse(segment -> inventory.addListed(segment, item.size()), () -> others.add(item)));
         var listing = new Catalog(store, cluster).list();
         var own = listing.snapshots().stream()
                 .filter(any -> owner.equals(any.manifest().owner()))
                 .toList();
-        inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), items, notes.readKeys(items));
+        inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), notes.readKeys(others));
         listing.passedOver().ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
         // the newest file may be under way; an older one may get its manifest back
         retentionIsDue = listing.unreadable().isEmpty()
@@ -160,9 +170,9 @@ final class Keeper {
     }
 
     /** Takes a snapshot if one is needed and allowed. It throws for as long as a needed one fails or cannot be taken. */
-    void ensureSnapshot(Source.Position origin, Source.Settings settings) {
+    void ensureSnapshot(Source.Position origin, Source.Settings settings, List<String> keys) {
         var users = List.of(settings.clusterId(), settings.users());
-        if (findCause(origin, users).isEmpty()) {
+        if (findCause(origin, users, keys).isEmpty()) {
             snapshotFailure = null;
             return;
         }
@@ -174,18 +184,28 @@ final class Keeper {
         if (snapshotPause.isOver() || !snapshotsOf.equals(origin.clusterId())) {
             listNow(); // the schedule or another uploader may have taken one
             snapshotFailure = null;
-            findCause(origin, users).ifPresent(cause -> takeSnapshot(cause, origin.clusterId(), users));
+            findCause(origin, users, keys).ifPresent(cause -> takeSnapshot(cause, origin.clusterId(), users));
         } else if (snapshotFailure != null) {
             throw snapshotFailure;
         }
     }
 
-    private Optional<Cause> findCause(Source.Position origin, List<String> users) {
+    private Optional<Cause> findCause(Source.Position origin, List<String> users, List<String> keys) {
         if (inventory.hasGap(origin)) {
             return Optional.of(Cause.GAP);
         }
         if (!users.equals(storedUsers)) {
             return Optional.of(Cause.USERS);
+        }
+        if (inventory.needsOtherKeys(origin.clusterId(), keys)) {
+            return Optional.of(Cause.KEYS);
+        }
+        long unverified = inventory.snapshots().stream()
+                .filter(any -> any.clusterId().equals(origin.clusterId()))
+                .takeWhile(any -> !any.verified())
+                .count();
+        if (unverified > 0 && unverified < MAX_UNVERIFIED) {
+            return Optional.of(Cause.UNVERIFIED);
         }
         return inventory.weighReplay(origin.clusterId()) > MAX_REPLAY_BYTES
                         || inventory.countSinceLastSnapshot() > MAX_REPLAY_SEGMENTS

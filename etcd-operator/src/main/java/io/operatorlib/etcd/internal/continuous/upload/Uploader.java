@@ -124,7 +124,8 @@ final class Uploader {
             if (!failures.containsKey(Task.FOLLOW)) {
                 inspector
                         .settings(recording.clusterId())
-                        .ifPresent(settings -> keeper.ensureSnapshot(recording.origin(), settings));
+                        .ifPresent(settings -> keeper.ensureSnapshot(
+                                recording.origin(), settings, encodings.get().keys()));
             }
         });
     }

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /** A container of Azure Blob Storage. Each object is a block blob. */
 final class AzureStore implements SnapshotStore {
@@ -155,14 +156,17 @@ final class AzureStore implements SnapshotStore {
     }
 
     @Override
-    public List<Item> list(String folder) {
-        return call(() -> container.listBlobsByHierarchy(target.object(folder) + "/").stream()
-                .filter(blob -> !Boolean.TRUE.equals(blob.isPrefix()))
-                .map(blob -> new Item(
-                        target.key(blob.getName()),
-                        blob.getProperties().getContentLength(),
-                        blob.getProperties().getLastModified().toInstant()))
-                .toList());
+    public void scan(String folder, Consumer<Item> each) {
+        call(() -> {
+            container.listBlobsByHierarchy(target.object(folder) + "/").stream()
+                    .filter(blob -> !Boolean.TRUE.equals(blob.isPrefix()))
+                    .map(blob -> new Item(
+                            target.key(blob.getName()),
+                            blob.getProperties().getContentLength(),
+                            blob.getProperties().getLastModified().toInstant()))
+                    .forEach(each);
+            return true;
+        });
     }
 
     @Override

@@ -16,12 +16,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * A folder, usually on a mounted volume claim. An object is written under another name, synchronized with the disk, and then
@@ -172,18 +170,19 @@ public final class FolderStore implements SnapshotStore {
     }
 
     @Override
-    public List<Item> list(String folder) {
-        return files(folder).stream()
-                .filter(item -> !item.key().endsWith(UNFINISHED))
-                .toList();
+    public void scan(String folder, Consumer<Item> each) {
+        scanFiles(folder, item -> {
+            if (!item.key().endsWith(UNFINISHED)) {
+                each.accept(item);
+            }
+        });
     }
 
-    private List<Item> files(String folder) {
-        var items = new ArrayList<Item>();
+    private void scanFiles(String folder, Consumer<Item> each) {
         try (var files = Files.newDirectoryStream(path(folder), Files::isRegularFile)) {
             for (Path file : files) {
                 try {
-                    items.add(new Item(
+                    each.accept(new Item(
                             folder + "/" + file.getFileName(),
                             Files.size(file),
                             Files.getLastModifiedTime(file).toInstant()));
@@ -192,12 +191,10 @@ public final class FolderStore implements SnapshotStore {
                 }
             }
         } catch (NoSuchFileException e) {
-            return List.of(); // nothing was stored yet
+            // nothing was stored yet
         } catch (IOException e) {
             throw failed(e);
         }
-        items.sort(Comparator.comparing(Item::key));
-        return items;
     }
 
     @Override
@@ -211,10 +208,11 @@ public final class FolderStore implements SnapshotStore {
 
     @Override
     public void deleteUnfinished(String folder, Instant before) {
-        files(folder).stream()
-                .filter(item ->
-                        item.key().endsWith(UNFINISHED) && item.modified().isBefore(before))
-                .forEach(item -> delete(item.key()));
+        scanFiles(folder, item -> {
+            if (item.key().endsWith(UNFINISHED) && item.modified().isBefore(before)) {
+                delete(item.key());
+            }
+        });
     }
 
     @Override

@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
@@ -224,9 +224,8 @@ final class GoogleStore implements SnapshotStore {
     }
 
     @Override
-    public List<Item> list(String folder) {
-        return callBucket(() -> {
-            var items = new ArrayList<Item>();
+    public void scan(String folder, Consumer<Item> each) {
+        callBucket(() -> {
             var request = storage.objects()
                     .list(target.bucket())
                     .setPrefix(target.object(folder) + "/")
@@ -234,14 +233,14 @@ final class GoogleStore implements SnapshotStore {
             do {
                 var page = request.execute();
                 for (var object : Objects.requireNonNullElse(page.getItems(), List.<StorageObject>of())) {
-                    items.add(new Item(
+                    each.accept(new Item(
                             target.key(object.getName()),
                             object.getSize() == null ? 0 : object.getSize().longValue(),
                             Instant.ofEpochMilli(object.getUpdated().getValue())));
                 }
                 request.setPageToken(page.getNextPageToken());
             } while (request.getPageToken() != null);
-            return items;
+            return true;
         });
     }
 

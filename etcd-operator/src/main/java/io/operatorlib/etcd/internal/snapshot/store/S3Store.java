@@ -3,8 +3,8 @@ package io.operatorlib.etcd.internal.snapshot.store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -113,15 +113,18 @@ final class S3Store implements SnapshotStore {
     }
 
     @Override
-    public List<Item> list(String folder) {
-        return call(() -> client
-                .listObjectsV2Paginator(request -> request.bucket(bucket)
-                        .prefix(target.object(folder) + "/")
-                        .delimiter("/"))
-                .contents()
-                .stream()
-                .map(object -> new Item(target.key(object.key()), object.size(), object.lastModified()))
-                .toList());
+    public void scan(String folder, Consumer<Item> each) {
+        call(() -> {
+            client
+                    .listObjectsV2Paginator(request -> request.bucket(bucket)
+                            .prefix(target.object(folder) + "/")
+                            .delimiter("/"))
+                    .contents()
+                    .stream()
+                    .map(object -> new Item(target.key(object.key()), object.size(), object.lastModified()))
+                    .forEach(each);
+            return true;
+        });
     }
 
     @Override

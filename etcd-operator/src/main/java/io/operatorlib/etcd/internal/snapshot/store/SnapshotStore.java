@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A place for snapshots. Keys are relative to it, with slashes between folders.
@@ -59,7 +62,15 @@ public interface SnapshotStore extends AutoCloseable {
     Optional<byte[]> get(String key);
 
     /** The objects directly in a folder, without those of its subfolders, in the order of their keys. */
-    List<Item> list(String folder);
+    default List<Item> list(String folder) {
+        var items = new ArrayList<Item>();
+        scan(folder, items::add);
+        items.sort(Comparator.comparing(Item::key));
+        return items;
+    }
+
+    /** Passes on the objects of {@link #list} in any order, without holding them in memory. */
+    void scan(String folder, Consumer<Item> each);
 
     /** Deletes an object if it exists. */
     void delete(String key);

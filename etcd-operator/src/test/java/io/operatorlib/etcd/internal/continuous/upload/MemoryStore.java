@@ -9,12 +9,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A store for small objects, which a test can make fail. */
@@ -54,13 +54,13 @@ final class MemoryStore implements SnapshotStore {
     }
 
     @Override
-    public List<SnapshotStore.Item> list(String folder) {
+    public void scan(String folder, Consumer<SnapshotStore.Item> each) {
         answer(refusesListing);
-        return objects.entrySet().stream()
+        objects.entrySet().stream()
                 .filter(any -> any.getKey().startsWith(folder) && any.getKey().lastIndexOf('/') == folder.length())
                 .map(any -> new SnapshotStore.Item(
                         any.getKey(), sizes.getOrDefault(any.getKey(), (long) any.getValue().length), Instant.EPOCH))
-                .toList();
+                .forEach(each);
     }
 
     @Override

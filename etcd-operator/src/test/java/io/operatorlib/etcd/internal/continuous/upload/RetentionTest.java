@@ -138,6 +138,19 @@ final class RetentionTest {
                 .hasSize(1);
     }
 
+    @Test
+    void aReplacedKeyCausesASnapshotAndARotatedOneDoesNot(@TempDir Path secret) throws IOException {
+        var old = TestKey.generate();
+        useKeys(secret, old);
+        useKeys(secret, old, TestKey.generate());
+        assertThat(rig.snapshots).hasSize(2);
+
+        useKeys(secret, TestKey.generate());
+        rig.write(120);
+
+        assertThat(rig.snapshots).hasSize(3);
+    }
+
     private List<String> useKeys(Path secret, TestKey... keys) throws IOException {
         rig.encoding = Encoding.of(Optional.of(TestKey.mount(secret, keys)), Optional.of("gzip"));
         rig.write(10);

@@ -35,6 +35,7 @@ final class UploaderRig implements AutoCloseable {
     final List<String> snapshots = new ArrayList<>();
     Encoding encoding = Encoding.of(Optional.empty(), Optional.empty());
     boolean snapshotsFail;
+    boolean snapshotsAreVerified = true;
     Uploader uploader;
     private final Path folder;
     private Spool spool;
@@ -84,6 +85,8 @@ final class UploaderRig implements AutoCloseable {
                 etcd.revision,
                 "version",
                 "3.6.0",
+                "verified",
+                snapshotsAreVerified,
                 "owner",
                 OWNER);
         store.put(key, new byte[0]);

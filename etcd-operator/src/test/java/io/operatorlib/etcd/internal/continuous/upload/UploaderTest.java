@@ -255,6 +255,16 @@ final class UploaderTest {
     }
 
     @Test
+    void anUnverifiedSnapshotIsTakenAgainButNotForEver() {
+        rig.snapshotsAreVerified = false;
+        etcd.clusterId = "b2";
+
+        rig.idle(600);
+
+        assertThat(rig.snapshots).hasSize(1 + 4);
+    }
+
+    @Test
     void usersThatChangeAllTheTimeCauseFewSnapshots() {
         rig.run(3600, () -> etcd.users = rig.now.toString());
 

@@ -53,8 +53,11 @@ final class Metrics {
                         'database': {'sizeBytes': 1, 'sizeInUseBytes': 1, 'quotaBytes': 1}}}
             """;
     private static final String BACKUP = """
-            {'metadata': {'name': 'hourly', 'namespace': 'default'}, 'spec': {'schedule': {'cron': '0 * * * *'}},
+            {'metadata': {'name': 'hourly', 'namespace': 'default'}, 'spec': {'schedule': {'cron': '0 * * * *', 'continuous': true}},
              'status': {'phase': 'Waiting', 'cron': '0 * * * *', 'lastVerified': '2030-01-01T00:00:00Z',
+                        'encryption': {'neededKeys': [], 'missingKeys': []},
+                        'continuous': {'lagSeconds': 0, 'periods': [
+                            {'from': '2030-01-01T00:00:00Z', 'until': '2030-01-02T00:00:00Z', 'fromRevision': 1, 'toRevision': 2}]},
                         'snapshot': {'key': 'a', 'sizeBytes': 1, 'takenAt': '2030-01-01T00:00:00Z', 'verified': true}}}
             """;
 

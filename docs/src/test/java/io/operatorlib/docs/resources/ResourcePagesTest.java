@@ -47,7 +47,10 @@ class ResourcePagesTest {
     }
 
     private static CustomResource backup() throws IOException {
-        return resources().filter(each -> each.kind().equals("EtcdBackup")).findFirst().orElseThrow();
+        return resources()
+                .filter(each -> each.kind().equals("EtcdBackup"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest

@@ -26,9 +26,19 @@
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only the command needs this one. JUnit's API is not named here, so that a user's own version is nearer. -->
+    <!-- Only the command needs these two. JUnit's API is not named here, so that a user's own version is nearer. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

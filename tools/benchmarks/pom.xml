@@ -37,6 +37,12 @@
       <version>${josdk.version}</version>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>test-support</artifactId>
     </dependency>

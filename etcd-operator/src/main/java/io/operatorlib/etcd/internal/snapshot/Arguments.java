@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.common.collect.Sets;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.StoreOptions;
@@ -171,6 +172,11 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                         list("--members").stream(), Stream.of(get("--endpoints").split(",")))
                 .map(url -> address("--endpoints", url.strip()))
                 .toList();
+    }
+
+    /** Reads the keys anew, so a rotation takes effect. */
+    public Encoding readEncoding() {
+        return Encoding.of(find("--keys").map(Path::of), find("--compression"));
     }
 
     public StoreOptions store(Progress progress) {

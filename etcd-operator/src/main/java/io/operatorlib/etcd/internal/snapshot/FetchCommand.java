@@ -308,7 +308,7 @@ public final class FetchCommand {
     private Encoding readKeys(String url, List<String> needed) {
         Encoding encoding;
         try {
-            encoding = Encoding.of(arguments.find("--keys").map(Path::of), Optional.empty());
+            encoding = arguments.readEncoding();
         } catch (SnapshotException e) {
             throw needed.isEmpty()
                     ? e

@@ -60,7 +60,7 @@ public final class SaveCommand {
         var maxAge = arguments.number("--max-age-days");
         var resource = arguments.find("--resource").map(SaveCommand::read).orElse(null);
         var endpoints = arguments.endpoints();
-        var encoding = Encoding.of(arguments.find("--keys").map(Path::of), arguments.find("--compression"));
+        var encoding = arguments.readEncoding();
         NetworkWait.until(endpoints, arguments.environment());
         try (var store = arguments.target("--target").open(arguments.store(progress));
                 var etcd = EtcdSource.open(endpoints, new EtcdAccess(arguments.environment()))) {

@@ -11,7 +11,6 @@ import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
-import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -60,8 +59,7 @@ public final class ReplayCommand {
         this.progress = progress;
         this.store = store;
         this.namedSnapshot = namedSnapshot;
-        source = SegmentSource.of(
-                store, Encoding.of(arguments.find("--keys").map(Path::of), Optional.empty()), progress);
+        source = SegmentSource.of(store, arguments.readEncoding(), progress);
     }
 
     public static JsonObject run(Arguments arguments, Progress progress) {

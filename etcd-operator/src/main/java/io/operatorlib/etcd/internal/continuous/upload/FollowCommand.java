@@ -73,8 +73,7 @@ public final class FollowCommand {
         var access = new EtcdAccess(arguments.environment());
         var target = arguments.target("--target");
         String owner = arguments.find("--owner").orElse(SaveCommand.COMMAND);
-        Supplier<Encoding> encodings =
-                () -> Encoding.of(arguments.find("--keys").map(Path::of), arguments.find("--compression"));
+        Supplier<Encoding> encodings = arguments::readEncoding;
         // wrong options end the program now, not in the first snapshot
         var unused = List.of(
                 encodings.get(),

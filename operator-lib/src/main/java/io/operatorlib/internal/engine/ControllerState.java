@@ -17,7 +17,7 @@ final class ControllerState<S, T> {
     final ExternalStatePoller<S, T> poller;
     final LastOutcomes outcomes = new LastOutcomes();
     final PendingWrites pendingWrites;
-    final RepeatedWrites repeatedWrites = new RepeatedWrites();
+    final RepeatedWrites repeatedWrites;
     final UnreadChanges unread = new UnreadChanges();
     final ResourceGauges<S, T> gauges;
 
@@ -32,6 +32,7 @@ final class ControllerState<S, T> {
             EngineContext context,
             Consumer<ResourceKey> externalStateChanged,
             Consumer<ResourceKey> sameAfterAction) {
+        this.repeatedWrites = new RepeatedWrites(KindRef.of(controller.kind()));
         this.observer = new Observer<>(
                 controller,
                 context.codec,

@@ -37,7 +37,12 @@ public final class RepeatedWrites {
 
     private final Map<ResourceKey, Causes> causes = new HashMap<>();
     private final Map<ResourceKey, Chain> chains = new HashMap<>();
-    private final UnstableObjects unstable = new UnstableObjects();
+    private final UnstableObjects unstable;
+
+    /** @param primary the kind of the controller's resources */
+    public RepeatedWrites(KindRef primary) {
+        this.unstable = new UnstableObjects(primary);
+    }
 
     /** A version of an object; for a deletion, the UID instead. */
     private record Version(ObjectRef object, String version) {}

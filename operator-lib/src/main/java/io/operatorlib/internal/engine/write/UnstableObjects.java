@@ -13,6 +13,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.JobRun;
 import io.operatorlib.internal.pods.Revision;
@@ -70,6 +71,7 @@ final class UnstableObjects {
     /** Enough to find the mistake. */
     private static final int NAMED_FIELDS = 3;
 
+    private final KindRef primary;
     private final Map<ResourceKey, Map<Write, Series>> resources = new HashMap<>();
     private final Map<ResourceKey, Duration> intervals = new HashMap<>();
 
@@ -89,6 +91,10 @@ final class UnstableObjects {
         private boolean hasDependents;
         private int excused;
         private @Nullable JsonObject held;
+    }
+
+    UnstableObjects(KindRef primary) {
+        this.primary = primary;
     }
 
     /**
@@ -226,9 +232,9 @@ final class UnstableObjects {
         StoredObject after = change.after();
         boolean input = before == null || after == null || !after.sameButForStatus(before);
         boolean owned = !Objects.requireNonNullElse(after, before).owners().isEmpty();
-        boolean itself = change.key().equals(resource);
+        boolean itself = kind.equals(primary) && change.key().equals(resource);
         if (input && (!owned || itself)) {
-            if (!itself || before == null || after == null || withoutJobs(before) != withoutJobs(after)) {
+            if (!itself || before == null || after == null || !differOnlyInJobs(before, after)) {
                 forget(resource);
             }
         } else if (!itself) {
@@ -241,7 +247,17 @@ final class UnstableObjects {
     }
 
     /** The record of a success is a result of the Job, and no new input. */
-    private static long withoutJobs(StoredObject resource) {
+    private static boolean differOnlyInJobs(StoredObject before, StoredObject after) {
+        return (mayRemember(before) || mayRemember(after)) && hashWithoutJobs(before) == hashWithoutJobs(after);
+    }
+
+    /** Saves parsing, and is false for a projection that has failed. */
+    private static boolean mayRemember(StoredObject resource) {
+        String text = resource.broken() ? "" : resource.text();
+        return text.contains(Remembered.PREFIX) || text.contains(RememberedValues.HEADER);
+    }
+
+    private static long hashWithoutJobs(StoredObject resource) {
         JsonObject json = resource.json();
         JsonObject annotations = Json.object(json, "metadata", "annotations");
         annotations.keySet().removeIf(name -> JobRun.isRecord(name) || name.equals(RememberedValues.HEADER));

@@ -5,12 +5,11 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.operatorlib.internal.cache.Children;
-import io.operatorlib.internal.engine.shard.CleanupMarks;
-import io.operatorlib.internal.kube.ChildRecord;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
-import io.operatorlib.internal.pods.WorkloadInspector;
+import io.operatorlib.internal.pods.Inspection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -159,12 +158,7 @@ public final class Observed<S, T> {
 
     private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource) {
         Meta meta = resource.meta();
-        var foreign = Maps.filterKeys(
-                meta.annotations(),
-                name -> !RememberedValues.isAnnotation(name)
-                        && !name.equals(RememberedValues.RESTORED_INTO)
-                        && !name.startsWith(CleanupMarks.PREFIX)
-                        && !name.startsWith(ChildRecord.PREFIX));
+        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.include(name));
         return foreign.size() == meta.annotations().size()
                 ? resource
                 : withMeta(resource, foreign, meta.deletionTimestamp());
@@ -366,8 +360,8 @@ public final class Observed<S, T> {
     }
 
     /** What the engine has read of the pods and claims of owned workloads; empty in a unit test. */
-    Optional<WorkloadInspector.Inspection> inspection() {
-        var type = WorkloadInspector.Inspection.class;
+    Optional<Inspection> inspection() {
+        var type = Inspection.class;
         return owned.getOrDefault(type, List.of()).stream().findFirst().map(type::cast);
     }
 

@@ -2,8 +2,8 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
-import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ListQuery;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -93,7 +93,7 @@ public record Selection<K extends KubernetesObject, V>(
 
     /** Selects only objects that have this label, with any value. */
     public Selection<K, V> withLabel(String name) {
-        return withLabel(name, WatchSelector.ANY_VALUE);
+        return withLabel(name, ListQuery.ANY_VALUE);
     }
 
     /**

@@ -10,6 +10,9 @@ package io.operatorlib.internal.kube;
  */
 public record ListQuery(KindRef kind, String namespace, String labels, String fields, boolean metadata) {
 
+    /** In a selection, in place of the value of a label: the label only has to exist. */
+    public static final String ANY_VALUE = "*";
+
     public static ListQuery all(KindRef kind) {
         return new ListQuery(kind, "", "", "", false);
     }

@@ -66,13 +66,6 @@ public final class WorkloadInspector {
 
     private record Entry(String version, int times, Findings findings) {}
 
-    /** The findings of one observation. */
-    @FunctionalInterface
-    public interface Inspection {
-        /** Those for the workload with a UID. */
-        Findings of(String uid);
-    }
-
     /** @param number counts the controllers of the kind, which would overwrite a common condition endlessly */
     public WorkloadInspector(Controller<?, ?> controller, int number, KubeClient client, Scheduler scheduler) {
         this.condition = number == 1 ? CONDITION : CONDITION + number;

@@ -24,9 +24,6 @@ public record WatchSelector(
     /** The field by which a selection names the one namespace of its objects. */
     public static final String NAMESPACE = "metadata.namespace";
 
-    /** In place of the value of a label: the label only has to exist. */
-    public static final String ANY_VALUE = "*";
-
     public WatchSelector {
         labels = copy(labels);
         fields = copy(fields);
@@ -91,7 +88,7 @@ public record WatchSelector(
     }
 
     private String labelSelector() {
-        return selector(labels).replace("=" + ANY_VALUE, "");
+        return selector(labels).replace("=" + ListQuery.ANY_VALUE, "");
     }
 
     private static String selector(SortedMap<String, String> wanted) {
@@ -108,7 +105,7 @@ public record WatchSelector(
         JsonObject its = Json.object(object, "metadata", "labels");
         return labels.entrySet().stream()
                         .allMatch(label -> its.has(label.getKey())
-                                && List.of(ANY_VALUE, Json.text(its, label.getKey()))
+                                && List.of(ListQuery.ANY_VALUE, Json.text(its, label.getKey()))
                                         .contains(label.getValue()))
                 && fields.entrySet().stream()
                         .allMatch(field -> text(object, field.getKey()).equals(field.getValue()));

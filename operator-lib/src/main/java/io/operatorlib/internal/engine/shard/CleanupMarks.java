@@ -7,6 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
@@ -38,7 +39,6 @@ import org.slf4j.Logger;
  */
 public final class CleanupMarks {
     private static final Logger LOG = Loggers.get(CleanupMarks.class);
-    public static final String PREFIX = "cleanup.operatorlib.io/";
 
     private final String operator;
     private final String mark;
@@ -87,7 +87,7 @@ public final class CleanupMarks {
         var marks = new TreeMap<String, String>();
         for (String finalizer : finalizers.getOrDefault(kind, Set.of())) {
             if (Json.list(metadata, "finalizers").contains(new JsonPrimitive(finalizer))) {
-                String key = PREFIX
+                String key = OwnAnnotations.CLEANUP_PREFIX
                         + Hashing.sha256()
                                 .hashString(finalizer, StandardCharsets.UTF_8)
                                 .toString()
@@ -113,7 +113,7 @@ public final class CleanupMarks {
             replaced.remove(resource);
             return false;
         }
-        if (mark.isEmpty() && !stored.text().contains(PREFIX)) {
+        if (mark.isEmpty() && !stored.text().contains(OwnAnnotations.CLEANUP_PREFIX)) {
             return false;
         }
         Map<String, String> outdated = readMarks(kind, stored);

@@ -26,12 +26,12 @@ public record Answer(@Nullable RangeResponse read, @Nullable StatusResponse stat
 
     /** Tells whether a member that could issue a token has refused the user. */
     public boolean needsUser() {
-        return refusesUser() && errors.stream().noneMatch(EtcdErrors::isFromLearner);
+        return refusesUser() && errors.stream().noneMatch(EtcdErrors.Known.FROM_LEARNER::matches);
     }
 
     /** Tells whether a learner is reached, and refuses its status. Without a token, it takes the name in the certificate for a user. */
     public boolean withholdsStatus() {
-        return status == null && (refusesUser() || errors.stream().anyMatch(EtcdErrors::isFromLearner));
+        return status == null && (refusesUser() || errors.stream().anyMatch(EtcdErrors.Known.FROM_LEARNER::matches));
     }
 
     private boolean refusesUser() {

@@ -62,10 +62,10 @@ public final class DatabaseClient {
         } catch (StatusRuntimeException e) {
             var status = e.getStatus();
             if (status.getCode() == Status.Code.UNKNOWN) { // an error of the disk, in the words of the operating system
-                throw new EtcdException(EtcdException.Reason.REFUSED, String.valueOf(status.getDescription()), e);
+                throw new EtcdException(EtcdException.Reason.REFUSED, EtcdErrors.quote(status), e);
             }
             if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                throw translated(e);
+                throw EtcdErrors.translate(e);
             }
         }
     }
@@ -82,10 +82,10 @@ public final class DatabaseClient {
             var code = e.getStatus().getCode();
             // etcd has one code for a revision that is compacted already and for one that does not exist yet
             if (code != Status.Code.OUT_OF_RANGE && code != Status.Code.DEADLINE_EXCEEDED) {
-                throw translated(e);
+                throw EtcdErrors.translate(e);
             }
             if (!isCompacted(ask, revision, atMost)) {
-                throw translated(e);
+                throw EtcdErrors.translate(e);
             }
         }
     }
@@ -102,11 +102,7 @@ public final class DatabaseClient {
                             .build());
             return revision <= 1; // there is no history before the first revision
         } catch (StatusRuntimeException e) {
-            return String.valueOf(e.getStatus().getDescription()).contains("has been compacted");
+            return EtcdErrors.Known.COMPACTED.matches(e.getStatus());
         }
-    }
-
-    private static EtcdException translated(StatusRuntimeException e) {
-        return new EtcdException(EtcdErrors.reason(e.getStatus()), EtcdErrors.message(e.getStatus()), e);
     }
 }

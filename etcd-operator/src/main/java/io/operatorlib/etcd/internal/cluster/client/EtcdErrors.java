@@ -5,60 +5,77 @@ import io.grpc.StatusRuntimeException;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.EtcdException.Reason;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Translates gRPC errors of etcd: by their code, and by their message only where one code has several meanings.
+ * Translates gRPC errors of etcd: by their code, and by their whole description where one code has several meanings. etcd
+ * has no other identifier for an error, and its own client does the same. No other class reads a description.
  *
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/api/v3rpc/rpctypes/error.go">etcd's list of errors</a>
  */
 public final class EtcdErrors {
+    private static final String PREFIX = "etcdserver: ";
+
     private EtcdErrors() {}
 
+    /** The errors that their code does not identify. The codes differ between etcd 3.4 and 3.7; the descriptions do not. */
+    enum Known {
+        UNHEALTHY("unhealthy cluster", Reason.UNHEALTHY),
+        TOO_FEW_STARTED("re-configuration failed due to not enough started members", Reason.UNHEALTHY),
+        NOT_IN_SYNC("can only promote a learner member which is in sync with leader", Reason.NOT_IN_SYNC),
+        TOO_MANY_LEARNERS("too many learner members in cluster", Reason.TOO_MANY_LEARNERS),
+        NOT_LEADER("not leader", Reason.NOT_LEADER),
+        NO_USER("user name is empty", Reason.AUTHENTICATION),
+        WRONG_PASSWORD("authentication failed, invalid user ID or password", Reason.AUTHENTICATION),
+        OLD_TOKEN("revision of auth store is old", Reason.AUTHENTICATION),
+        VOTES_ALREADY("can only promote a learner member", Reason.ALREADY),
+        MEMBER_EXISTS("member ID already exist", Reason.ALREADY),
+        PEER_URL_EXISTS("Peer URLs already exists", Reason.ALREADY),
+        USER_EXISTS("user name already exists", Reason.ALREADY),
+        ROLE_EXISTS("role name already exists", Reason.ALREADY),
+        AUTHENTICATION_OFF("authentication is not enabled", null),
+        FROM_LEARNER("rpc not supported for learner", null),
+        COMPACTED("mvcc: required revision has been compacted", null),
+        DOWNGRADING("cluster has a downgrade job in progress", null);
+
+        private final String description;
+
+        /** Null if the code decides. */
+        private final @Nullable Reason reason;
+
+        Known(String description, @Nullable Reason reason) {
+            this.description = PREFIX + description;
+            this.reason = reason;
+        }
+
+        boolean matches(Status status) {
+            return description.equals(status.getDescription());
+        }
+    }
+
     public static Reason reason(Status status) {
-        String message = String.valueOf(status.getDescription());
+        for (var known : Known.values()) {
+            if (known.reason != null && known.matches(status)) {
+                return known.reason;
+            }
+        }
         return switch (status.getCode()) {
-            case UNAVAILABLE -> message.contains("unhealthy cluster") ? Reason.UNHEALTHY : Reason.NO_ANSWER;
-            case DEADLINE_EXCEEDED, CANCELLED, INTERNAL -> Reason.NO_ANSWER;
-            case UNKNOWN -> withoutCode(message);
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL, UNKNOWN -> Reason.NO_ANSWER;
             case NOT_FOUND -> Reason.NOT_FOUND;
             case PERMISSION_DENIED, UNAUTHENTICATED -> Reason.AUTHENTICATION;
-            case FAILED_PRECONDITION, INVALID_ARGUMENT, RESOURCE_EXHAUSTED -> precondition(message);
             default -> Reason.REFUSED;
         };
     }
 
-    /** etcd sends some refusals without a code. Of an error that is not known, it is not known either what came of the request. */
-    private static Reason withoutCode(String message) {
-        var reason = precondition(message);
-        return reason == Reason.REFUSED ? Reason.NO_ANSWER : reason;
-    }
-
-    private static Reason precondition(String message) {
-        if (message.contains("in sync with leader")) {
-            return Reason.NOT_IN_SYNC;
-        }
-        if (message.contains("too many learner")) {
-            return Reason.TOO_MANY_LEARNERS;
-        }
-        if (message.contains("not leader")) {
-            return Reason.NOT_LEADER;
-        }
-        if (message.contains("unhealthy cluster") || message.contains("not enough started")) {
-            return Reason.UNHEALTHY;
-        }
-        if (message.contains("user name is empty")
-                || message.contains("authentication failed")
-                || message.contains("revision of auth store is old")) {
-            return Reason.AUTHENTICATION;
-        }
-        boolean already = message.contains("already exist") || message.contains("can only promote a learner member");
-        return already ? Reason.ALREADY : Reason.REFUSED;
+    /** The description as it was sent, for people. */
+    static String quote(Status status) {
+        return String.valueOf(status.getDescription());
     }
 
     /** The text of an error: etcd's own message, or that of the code. It never varies, because it appears in conditions. */
     public static String message(Status status) {
         String message = status.getDescription();
-        if (message != null && message.startsWith("etcdserver:")) {
+        if (message != null && message.startsWith(PREFIX)) {
             return message;
         }
         return switch (status.getCode()) {
@@ -70,12 +87,7 @@ public final class EtcdErrors {
 
     /** Tells whether etcd has issued no token because authentication is off. */
     public static boolean needsNoUser(Status status) {
-        return String.valueOf(status.getDescription()).contains("authentication is not enabled");
-    }
-
-    /** Tells whether a member has refused a request because it does not vote. */
-    static boolean isFromLearner(Status status) {
-        return String.valueOf(status.getDescription()).contains("not supported for learner");
+        return Known.AUTHENTICATION_OFF.matches(status);
     }
 
     /** Sends a request, and translates its error. */
@@ -83,7 +95,11 @@ public final class EtcdErrors {
         try {
             return request.get();
         } catch (StatusRuntimeException e) {
-            throw new EtcdException(reason(e.getStatus()), message(e.getStatus()), e);
+            throw translate(e);
         }
+    }
+
+    static EtcdException translate(StatusRuntimeException e) {
+        return new EtcdException(reason(e.getStatus()), message(e.getStatus()), e);
     }
 }

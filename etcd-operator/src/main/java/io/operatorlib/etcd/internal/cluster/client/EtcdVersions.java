@@ -25,9 +25,6 @@ import java.util.concurrent.TimeUnit;
  * {@code Downgrade} is described here.
  */
 public final class EtcdVersions {
-    /** What etcd answers while a downgrade is enabled. */
-    private static final String IN_PROGRESS = "downgrade job in progress";
-
     /** {@code DowngradeRequest.action}. */
     private static final int ACTION_FIELD = 1;
 
@@ -114,7 +111,7 @@ public final class EtcdVersions {
             downgrade(channel, Action.VALIDATE, "3." + (minor - 1), atMost);
             return false;
         } catch (StatusRuntimeException e) {
-            if (String.valueOf(e.getStatus().getDescription()).contains(IN_PROGRESS)) {
+            if (EtcdErrors.Known.DOWNGRADING.matches(e.getStatus())) {
                 return true;
             }
             throw e;

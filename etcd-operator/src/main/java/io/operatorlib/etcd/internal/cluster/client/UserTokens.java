@@ -151,9 +151,8 @@ final class UserTokens {
                 @Override
                 public void onFailure(Throwable failure) {
                     var status = Status.fromThrowable(failure);
-                    String message = String.valueOf(status.getDescription());
                     // a learner issues no tokens: see LearnerMetrics
-                    if (EtcdErrors.needsNoUser(status) || EtcdErrors.isFromLearner(status)) {
+                    if (EtcdErrors.needsNoUser(status) || EtcdErrors.Known.FROM_LEARNER.matches(status)) {
                         call.apply(new Metadata());
                     } else if (EtcdErrors.reason(status) != EtcdException.Reason.AUTHENTICATION) {
                         call.fail(status);
@@ -164,7 +163,7 @@ final class UserTokens {
                         authenticate(user.fallback(), executor, call);
                     } else {
                         // gRPC would replace etcd's INVALID_ARGUMENT with INTERNAL
-                        call.fail(Status.UNAUTHENTICATED.withDescription(message));
+                        call.fail(Status.UNAUTHENTICATED.withDescription(EtcdErrors.quote(status)));
                     }
                 }
             };

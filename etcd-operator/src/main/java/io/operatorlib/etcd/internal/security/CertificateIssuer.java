@@ -4,9 +4,9 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
-import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
@@ -127,16 +127,11 @@ public final class CertificateIssuer {
     private Plan<ClusterStatus> makeRoom() {
         var plan = Plan.<ClusterStatus>withoutStatus();
         return find(SecretNames.spare(cluster()))
-                .filter(any ->
-                        lacksRoom() && !isPaused() && findSigningAuthority().isPresent())
+                .filter(any -> ApiRefusals.isByQuotaOnSecrets(seen.lastOutcome())
+                        && !isPaused()
+                        && findSigningAuthority().isPresent())
                 .map(spare -> plan.delete(spare.named()))
                 .orElse(plan);
-    }
-
-    private boolean lacksRoom() {
-        return seen.lastOutcome() instanceof Outcome.Failed failed
-                && failed.creates("Secret")
-                && failed.message().contains("exceeded quota");
     }
 
     private boolean isPaused() {

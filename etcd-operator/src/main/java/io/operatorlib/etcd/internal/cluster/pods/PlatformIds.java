@@ -2,15 +2,14 @@ package io.operatorlib.etcd.internal.cluster.pods;
 
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
-import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.PodSettings;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -26,12 +25,6 @@ import java.util.Optional;
 public final class PlatformIds {
     /** On a member's pod, and on its EtcdCluster. There the value is the UID, because a copy may be on another platform. */
     public static final String ANNOTATION = EtcdCluster.GROUP + "/platform-ids";
-
-    /** The status of this refusal has the same reason as that of a quota, so only its text tells them apart. */
-    private static final String REFUSAL = "unable to validate against any security context constraint";
-
-    /** Other policies that assign IDs name these. */
-    private static final List<String> FIELDS = List.of("runAsUser", "runAsGroup", "fsGroup");
 
     private PlatformIds() {}
 
@@ -59,11 +52,8 @@ public final class PlatformIds {
         }
         return seen.owned(PodView.class).stream()
                         .anyMatch(pod -> pod.annotations().containsKey(ANNOTATION))
-                || (seen.lastOutcome() instanceof Outcome.Failed failed
-                        && failed.creates("Pod")
-                        && (failed.message().contains(REFUSAL)
-                                || (isNew(seen) && FIELDS.stream().anyMatch(failed.message()::contains)))
-                        && failed.message().contains(String.valueOf(PodOverrides.USER)));
+                || ApiRefusals.isByConstraintOnId(seen.lastOutcome(), PodOverrides.USER)
+                || (ApiRefusals.isByPolicyOnId(seen.lastOutcome(), PodOverrides.USER) && isNew(seen));
     }
 
     /** Another policy may assign no IDs. That is worth a try only for a cluster that has never run with the operator's. */

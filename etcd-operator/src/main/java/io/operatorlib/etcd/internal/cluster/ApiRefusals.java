@@ -1,0 +1,34 @@
+package io.operatorlib.etcd.internal.cluster;
+
+import io.operatorlib.Outcome;
+import java.util.stream.Stream;
+
+/**
+ * Tells refusals of the API server apart. A quota, a policy and a missing permission have the same code and reason, and differ only
+ * in their text. No other class searches that text.
+ */
+public final class ApiRefusals {
+    private ApiRefusals() {}
+
+    public static boolean isByQuotaOnSecrets(Outcome outcome) {
+        return mentions(outcome, "Secret", "exceeded quota");
+    }
+
+    /** Tells whether OpenShift has refused a pod with this user or group. */
+    public static boolean isByConstraintOnId(Outcome outcome, long id) {
+        return mentions(outcome, "Pod", "unable to validate against any security context constraint")
+                && mentions(outcome, "Pod", String.valueOf(id));
+    }
+
+    /** The same for any policy that names the field. */
+    public static boolean isByPolicyOnId(Outcome outcome, long id) {
+        return Stream.of("runAsUser", "runAsGroup", "fsGroup").anyMatch(field -> mentions(outcome, "Pod", field))
+                && mentions(outcome, "Pod", String.valueOf(id));
+    }
+
+    private static boolean mentions(Outcome outcome, String createdKind, String text) {
+        return outcome instanceof Outcome.Failed failed
+                && failed.creates(createdKind)
+                && failed.message().contains(text);
+    }
+}

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.reconcile;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Reason;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
@@ -54,7 +55,8 @@ final class Summary {
         var outstanding = reports.stream()
                 .filter(any -> any.level() != Report.Level.ROUTINE)
                 .findFirst();
-        var problem = outstanding.or(this::findShortfall);
+        var problem =
+                outstanding.or(this::findShortfall).or(() -> findFullQuota().filter(any -> reports.isEmpty()));
         this.ready = problem.isEmpty();
         // a pause, or the defragmentation of the only member, is the cause of what clients miss
         boolean explained = view.spec().isPaused()
@@ -96,12 +98,12 @@ final class Summary {
         return report.reason() == Reason.MEMBER_SILENT || report.reason() == Reason.NOT_OBSERVED;
     }
 
-    /** A member is silent for some seconds of each planned start. */
+    /** A member is silent for some seconds of each planned start, and after its promotion. */
     private Optional<Report> describeRestart() {
         var down = view.voters().stream()
                 .filter(voter -> voter.state() != MemberState.VOTER_SERVING)
                 .toList();
-        return isSilence(report)
+        return (isSilence(report) || report.reason() == Reason.TOO_FEW_HEALTHY)
                         && !down.isEmpty()
                         && down.stream()
                                 .allMatch(voter -> voter.state() == MemberState.VOTER_SILENT
@@ -171,6 +173,13 @@ final class Summary {
                                 Reason.CHANGING,
                                 voters + " of " + view.size()
                                         + " members vote, and no new one can get a certificate: see the condition SecretsValid"))
+                : Optional.empty();
+    }
+
+    /** The library lets no resource be ready while one of its steps fails, and knows no remedy. */
+    private Optional<Report> findFullQuota() {
+        return ApiRefusals.isByQuotaOnSecrets(view.seen().lastOutcome())
+                ? Optional.of(Report.blocked(Reason.OBJECT_REFUSED, "all members serve: raise the quota on Secrets"))
                 : Optional.empty();
     }
 

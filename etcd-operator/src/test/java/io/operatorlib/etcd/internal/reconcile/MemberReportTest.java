@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
+import io.operatorlib.ExternalState;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberIds;
+import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -127,6 +129,27 @@ class MemberReportTest {
 
         assertThat(status().phase()).isEqualTo("Degraded");
         assertThat(status().reason()).isEqualTo("PodNotRunning");
+    }
+
+    @Test
+    void aSecondVoterThatHasJustBeenPromotedIsAChangeUntilItStaysSilent() {
+        cluster.edited("{'size':1,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}");
+        silence("{phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: %s}]}");
+        cluster.pods.remove("db-b");
+        cluster.claims.remove("db-b");
+        var three = cluster.membership.known().orElseThrow();
+        cluster.membership = ExternalState.known(new Membership(
+                three.clusterId(),
+                three.leader(),
+                three.members().stream()
+                        .filter(member -> !member.name().equals("db-b"))
+                        .toList()));
+
+        assertThat(cluster.message("Ready")).isEqualTo("waiting for the start of db-a");
+        assertThat(status().phase()).isEqualTo("Changing");
+
+        cluster.now = cluster.now.plus(cluster.plan().requeueAfter().orElseThrow());
+        assertThat(cluster.reason("Ready")).isEqualTo("False TooFewHealthy");
     }
 
     @ParameterizedTest

@@ -69,6 +69,9 @@ class SecretQuotaTest {
         cluster.kubernetes().delete(EtcdUsersTest.SECRETS + "/" + secret);
         sim.pass(Duration.ofSeconds(10));
         assertThat(cluster.state().condition("Reconciled")).contains(secret, "exceeded quota");
+        assertThat(cluster.state().condition("Ready"))
+                .startsWith("False ObjectRefused")
+                .contains(secret, "raise the quota");
 
         cluster.editSpec("resources", "{\"requests\": {\"cpu\": \"123m\"}}");
         sim.eventually(
@@ -82,6 +85,7 @@ class SecretQuotaTest {
         sim.end(quota);
         sim.eventually(
                 TestCluster.CONVERGED, "it is created", () -> listSecrets().contains(secret));
+        cluster.converges(3);
     }
 
     @Test

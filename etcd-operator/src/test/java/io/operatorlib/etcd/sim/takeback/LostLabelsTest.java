@@ -203,4 +203,47 @@ class LostLabelsTest {
             site.isBack();
         }
     }
+
+    private static void refuseLabels(Sim sim, String path) {
+        sim.begin(new ApiFault.Refuse(
+                request -> request.path().equals(path) && request.body().matches(".*\"(app|etcd_node)\".*"),
+                403,
+                "Forbidden",
+                "a policy sets this label",
+                Duration.ZERO));
+    }
+
+    @Test
+    void aMemberWhoseLabelIsRefusedCanBeReplaced() {
+        try (var sim = Sim.seeded(1)) {
+            var site = start(sim, false);
+            String member = site.cluster.state().listed().iterator().next();
+            String pod = TestCluster.PODS + "/" + member;
+            refuseLabels(sim, pod);
+            label(site, pod, "{'app':'shop'}");
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(site.cluster.state().condition("Ready")).contains("a policy sets this label");
+
+            site.edit("{\"maintenance\":{\"requests\":{\"replaceMember\":\"" + member + "\"}}}");
+
+            site.await(
+                    "it is replaced",
+                    () -> !site.cluster.state().listed().contains(member) && site.cluster.isComplete());
+        }
+    }
+
+    @Test
+    void aPodThatNoWatchShowsKeepsItsMemberWhileItsLabelIsRefused() {
+        try (var sim = Sim.seeded(1)) {
+            var site = start(sim, false);
+            var names = site.cluster.state().listed();
+            String pod = TestCluster.PODS + "/" + names.iterator().next();
+            refuseLabels(sim, pod);
+            label(site, pod, "{'etcd_node':null}");
+            sim.pass(Duration.ofMinutes(1));
+
+            assertThat(site.cluster.state().condition("Ready")).startsWith("False ObjectRefused");
+            assertThat(site.cluster.state().listed()).isEqualTo(names);
+        }
+    }
 }

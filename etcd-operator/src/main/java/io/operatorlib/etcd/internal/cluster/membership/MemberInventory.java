@@ -120,14 +120,15 @@ public record MemberInventory(
         return new Etcd.Endpoint(Addresses.peerUrl(cluster, pod.name(), encrypted), clientUrl);
     }
 
-    /** Restores labels that were removed from pods: Services select members by them. */
-    public <S> Plan<S> labelled(Plan<S> before) {
+    /** Restores labels that were removed from pods: Services select members by them. A refusal stops no other step. */
+    public <S> Plan<S> restoreLabels(Plan<S> before) {
         var plan = before;
         for (var pod : pods.values()) {
             var missing = Labels.of(cluster, pod.name());
             missing.entrySet().removeAll(pod.labels().entrySet());
             if (!pod.terminating() && !missing.isEmpty()) {
-                plan = plan.patch(pod.named(), Map.of("metadata", Map.of("labels", missing)));
+                plan = plan.independently(
+                        Plan.<S>withoutStatus().patch(pod.named(), Map.of("metadata", Map.of("labels", missing))));
             }
         }
         return plan;

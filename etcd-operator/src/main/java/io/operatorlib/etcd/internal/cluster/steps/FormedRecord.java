@@ -49,7 +49,7 @@ final class FormedRecord {
 
     /** The client Service selects pods by this label, so that clients reach only voting members, and no corrupt one. */
     private Plan<ClusterStatus> labelPods(Plan<ClusterStatus> before) {
-        var plan = inventory.labelled(before);
+        var plan = inventory.restoreLabels(before);
         for (var member : view.members()) {
             var pod = inventory.pods().get(member.name());
             if (pod != null && !pod.terminating()) {

@@ -51,7 +51,7 @@ public final class UnreachableCluster {
         var cluster = new UnreachableCluster(view);
         var members = view.hasFormed() ? view.record().formed() : view.record().seeds();
         var unknown = (ExternalState.Unknown<Membership>) view.seen().externalState(Membership.class);
-        var upkeep = Contribution.of(view.inventory().labelled(ClusterResources.plan(view.seen(), members.size())))
+        var upkeep = Contribution.of(view.inventory().restoreLabels(ClusterResources.plan(view.seen(), members.size())))
                 .with(view.requeueAt(cluster.outage.longAt())); // no event tells that an outage has become long
         if (view.shouldHibernate()) {
             return upkeep.with(Hibernation.begin(view));

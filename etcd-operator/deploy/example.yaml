@@ -1,4 +1,5 @@
-# Three members, with volumes of the default StorageClass. production.yaml adds TLS, deletion protection and backups.
+# Three members, with volumes of the default StorageClass. They admit any client, so kubectl warns.
+# production.yaml adds TLS, deletion protection and backups.
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdCluster
 metadata:

@@ -680,6 +680,8 @@ spec:
     message: "etcd keeps all history, and refuses writes when it reaches its quota. Set spec.options.autoCompactionRetention, unless a client compacts, as kube-apiserver does"
   - expression: "!variables.users || variables.tlsRequired"
     message: "passwords can travel in plain text, and without TLS the peer port bypasses authentication. Set spec.tls.clients to Required"
+  - expression: "variables.users || variables.tlsRequired"
+    message: "any client that reaches the cluster can read and write all keys. Set spec.tls.clients to Required"
   - expression: "object.spec.?tls.?requireClientCertificate.orValue(true) || variables.users"
     message: "any client can read and write all keys. Enable spec.authentication, or remove spec.tls.requireClientCertificate"
   - expression: "object.spec.?disruptionBudget.?enabled.orValue(true) == true"

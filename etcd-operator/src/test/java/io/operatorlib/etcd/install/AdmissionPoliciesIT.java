@@ -21,8 +21,10 @@ import testsupport.Servers;
 /** The policies of the install manifest for settings, volumes and the CA, on a real kube-apiserver without an operator. */
 final class AdmissionPoliciesIT {
     private static final String VOLUMES = "storage: {persistent: {size: 1Gi}}";
-    private static final String SAFE =
+    private static final String DURABLE =
             VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: 1h}";
+    private static final String TLS = ", tls: {clients: Required}";
+    private static final String SAFE = DURABLE + TLS;
     private static final String RETAIN = "--patch=spec: {storage: {persistent: {retention: Retain}}}";
 
     @TempDir
@@ -71,14 +73,17 @@ final class AdmissionPoliciesIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "options: {autoCompactionMode: revision, autoCompactionRetention: '1000'} | no volumes",
-                VOLUMES + " | keeps all history",
-                VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: '0'} | keeps all history",
+                "options: {autoCompactionMode: revision, autoCompactionRetention: '1000'}" + TLS + " | no volumes",
+                VOLUMES + TLS + " | keeps all history",
+                VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: '0'}" + TLS
+                        + " | keeps all history",
+                DURABLE + " | any client",
+                DURABLE + ", tls: {clients: Optional} | any client",
                 SAFE + ", disruptionBudget: {enabled: false} | evict all members",
-                SAFE + ", authentication: {enabled: true} | plain text",
-                SAFE + ", userSecret: root, tls: {clients: Optional} | plain text",
-                SAFE + ", tls: {clients: Required, requireClientCertificate: false} | any client",
-                SAFE
+                DURABLE + ", authentication: {enabled: true} | plain text",
+                DURABLE + ", userSecret: root, tls: {clients: Optional} | plain text",
+                DURABLE + ", tls: {clients: Required, requireClientCertificate: false} | any client",
+                DURABLE
                         + ", tls: {clients: Required, requireClientCertificate: false}, authentication: {enabled: false} | any client"
             })
     void anUnsafeSettingIsAcceptedWithOneWarning(String spec, String warning) throws Exception {
@@ -88,11 +93,19 @@ final class AdmissionPoliciesIT {
     }
 
     @Test
-    void theExamplesAndPasswordsOverTlsGetNoWarning() throws Exception {
+    void theSmallExampleIsOnlyWarnedOfItsOpenAccess() throws Exception {
+        assertThat(kubectl("apply --dry-run=server -f deploy/example.yaml").successful())
+                .containsOnlyOnce("Warning")
+                .contains("any client");
+    }
+
+    @Test
+    void theProductionExampleAndPasswordsOverTlsGetNoWarning() throws Exception {
         Path passwords = cluster(
                 "passwords",
-                SAFE + ", tls: {clients: Required, requireClientCertificate: false}, authentication: {enabled: true}");
-        assertThat(kubectl("apply --dry-run=server -f deploy/example.yaml -f deploy/production.yaml -f", passwords)
+                DURABLE
+                        + ", tls: {clients: Required, requireClientCertificate: false}, authentication: {enabled: true}");
+        assertThat(kubectl("apply --dry-run=server -f deploy/production.yaml -f", passwords)
                         .successful())
                 .doesNotContain("Warning");
     }

@@ -99,11 +99,19 @@ final class SettingsSafety {
                 .findFirst();
     }
 
+    private boolean hasUsers() {
+        var users = view.spec().authentication();
+        return users == null ? view.spec().userSecret() != null : users.enabled();
+    }
+
+    private boolean allowsPlainText() {
+        var tls = view.spec().tls();
+        return tls == null || !tls.isRequired();
+    }
+
     private Optional<Condition> checkAccess() {
         var tls = view.spec().tls();
-        var users = view.spec().authentication();
-        boolean authenticates = users == null ? view.spec().userSecret() != null : users.enabled();
-        if (authenticates && (tls == null || !tls.isRequired())) {
+        if (hasUsers() && allowsPlainText()) {
             return Optional.of(Condition.of(
                     TYPE,
                     false,
@@ -112,7 +120,7 @@ final class SettingsSafety {
                             + (tls == null ? ", and any client can bypass its permissions on the peer port" : "")
                             + ": set spec.tls.clients to Required"));
         }
-        return !authenticates && tls != null && !tls.asksForCertificates()
+        return !hasUsers() && tls != null && !tls.asksForCertificates()
                 ? Optional.of(
                         Condition.of(
                                 TYPE,
@@ -145,6 +153,9 @@ final class SettingsSafety {
         var notes = new ArrayList<String>();
         if (templates.stream().anyMatch(template -> template.persistent() == null)) {
             notes.add("the members have no volumes, so the data is lost with their pods: set spec.storage.persistent");
+        }
+        if (!hasUsers() && allowsPlainText()) {
+            notes.add("any client that reaches the cluster can read and write: set spec.tls.clients to Required");
         }
         var options = view.spec().options();
         if (options == null || options.autoCompactionRetention() == null) {

@@ -29,6 +29,8 @@ class SettingsSafetyTest {
             'userSecret':'root','tls':{'clients':'Optional'}              | False UsersWithoutTls         | plain text
             'tls':{'clients':'Required','requireClientCertificate':false} | False ClientsNotAuthenticated | any client
             'tls':{'clients':'Required'}                                  | True Safe                     | no volumes
+            'paused':false                                                | True Safe                     | any client
+            'tls':{'clients':'Optional'}                                  | True Safe                     | any client
             'storage':{'persistent':{'size':'1Gi'}}                       | True Safe                     | autoCompactionMode
             'tls':{'clients':'Required','secrets':{'server':'s','client':'c'}} | True Safe                | tls.updates
             """)
@@ -40,7 +42,9 @@ class SettingsSafetyTest {
 
     @Test
     void aDatabaseThatOutgrowsItsStorageIsNamed() {
-        var cluster = running(VOLUMES + ",'options':{'autoCompactionMode':'periodic','autoCompactionRetention':'1h'}");
+        var cluster = running(
+                VOLUMES
+                        + ",'tls':{'clients':'Required'},'options':{'autoCompactionMode':'periodic','autoCompactionRetention':'1h'}");
         assertThat(cluster.message(TYPE)).startsWith("no problem");
 
         cluster.databases = new Databases(List.of(new Etcd.Database(1, 700 << 20, 700 << 20, 0, false)));

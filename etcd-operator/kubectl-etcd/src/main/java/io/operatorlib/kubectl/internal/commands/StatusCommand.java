@@ -4,7 +4,9 @@ import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.Text;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -96,10 +98,11 @@ final class StatusCommand extends ClusterCommand {
                     .forEach(any -> warnings.add(
                             "the backup " + any.name() + " fails: " + Resources.describe(any.condition("Ready"))));
             return backups.stream()
-                    .filter(any -> any.has("status.lastVerified"))
-                    .max(Comparator.comparing(any -> any.time("status.lastVerified")))
+                    .filter(any -> any.has("status.lastVerified")
+                            || findLastPeriod(any).exists())
+                    .max(Comparator.comparing(StatusCommand::findLastStored))
                     .map(last -> last.at("status")
-                            .only("lastVerified")
+                            .only("lastVerified", "continuous")
                             .with("name", last.name())
                             .with("message", describeBackup(kubectl, cluster, last)))
                     .orElseGet(() -> Doc.NONE.with(
@@ -112,10 +115,27 @@ final class StatusCommand extends ClusterCommand {
         }
     }
 
+    private static Doc findLastPeriod(Doc backup) {
+        var periods = backup.list("status.continuous.periods");
+        return periods.isEmpty() ? Doc.NONE : periods.get(periods.size() - 1);
+    }
+
+    /** The time of the newest state that can be restored; the epoch if it is unknown. */
+    private static Instant findLastStored(Doc backup) {
+        return Collections.max(List.of(
+                backup.time("status.lastVerified"), findLastPeriod(backup).time("until")));
+    }
+
     private static String describeBackup(Kubectl kubectl, Doc cluster, Doc backup) {
-        var verified = backup.time("status.lastVerified");
-        return "verified " + Text.age(verified, kubectl.host().now()) + " ago, by " + backup.name()
-                + (verified.isBefore(cluster.time("metadata.creationTimestamp"))
+        var period = findLastPeriod(backup);
+        var stored = findLastStored(backup);
+        boolean dated = !stored.equals(Instant.EPOCH);
+        String age = Text.age(stored, kubectl.host().now()) + " ago";
+        String state = stored.equals(period.time("until"))
+                ? "continuous up to revision " + period.text("toRevision") + (dated ? " (" + age + ")" : "")
+                : "verified " + age;
+        return state + ", by " + backup.name()
+                + (dated && stored.isBefore(cluster.time("metadata.creationTimestamp"))
                         ? ", before this EtcdCluster was created"
                         : "");
     }

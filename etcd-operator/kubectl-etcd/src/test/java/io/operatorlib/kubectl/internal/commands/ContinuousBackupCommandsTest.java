@@ -114,4 +114,18 @@ class ContinuousBackupCommandsTest {
         assertThat(host.expect(0, "restore db --dry-run"))
                 .contains("backup: steady", "snapshot: " + FakeHost.SNAPSHOT + "\n");
     }
+
+    @Test
+    void statusShowsWhatTheUploaderHasStoredIfNoJobHasANewerSnapshot() {
+        var period = Doc.parse("{fromRevision: 10, toRevision: 20, until: '2030-12-24T11:50:00Z'}");
+        host.set("etcdbackups/steady", "status.continuous.periods", List.of(period.with("toRevision", 9), period));
+        assertThat(host.expect(0, "status")).contains("continuous up to revision 20 (10m ago), by steady");
+
+        host.set("etcdbackups/nightly", "status.lastVerified", "2030-12-24T11:55:00Z");
+        assertThat(host.expect(0, "status")).contains("verified 5m ago, by nightly");
+
+        host.objects.remove("etcdbackups/nightly");
+        host.set("etcdbackups/steady", "status.continuous.periods", List.of(period.without("until")));
+        assertThat(host.expect(0, "status")).contains("continuous up to revision 20, by steady\n");
+    }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * The last request of each kind that the operator has accepted, and what is left to do for it. It is stored as JSON in an
- * annotation of the bootstrap record before anything is done for a request.
+ * annotation of the bootstrap record before anything is done for a request. The kubectl plugin reads it too.
  *
  * @param accepted by the name of the field in {@code spec.maintenance.requests}
  */

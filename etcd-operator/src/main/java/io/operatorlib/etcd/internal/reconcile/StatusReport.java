@@ -117,9 +117,7 @@ final class StatusReport {
                 database.status(),
                 corruptMembers(),
                 reason,
-                next.reason() == Reason.QUORUM_LOST && state instanceof Lifecycle.Unreachable
-                        ? UnreachableCluster.findRecovery(view).orElse(null)
-                        : null);
+                needsRecovery() ? UnreachableCluster.findRecovery(view).orElse(null) : null);
     }
 
     private @Nullable List<String> corruptMembers() {
@@ -199,7 +197,7 @@ final class StatusReport {
                             "NoEndpoints",
                             "etcd has a quorum, but the Service " + Addresses.clientService(seen.meta())
                                     + " leads to no member: see the condition Ready")
-                    : Condition.of(AVAILABLE, false, next.reason().code(), next.message());
+                    : reportOutage();
         }
         if (membership.isPresent() || refusesOperator) {
             return Condition.of(
@@ -209,11 +207,22 @@ final class StatusReport {
                     "etcd answers quorum reads" + (refusesOperator ? " of its users" : ""));
         }
         return switch (next.reason()) {
-            case LEADER_UNSETTLED, QUORUM_LOST, DATA_LOST, HIBERNATED, DEFRAGMENTING ->
-                Condition.of(AVAILABLE, false, next.reason().code(), next.message());
+            case LEADER_UNSETTLED, QUORUM_LOST, DATA_LOST, HIBERNATED, DEFRAGMENTING -> reportOutage();
             case NOT_OBSERVED -> Condition.unknown(AVAILABLE, next.reason().code(), next.message());
             default -> Condition.unknown(AVAILABLE, Reason.ETCD_UNREACHABLE.code(), why());
         };
+    }
+
+    private Condition reportOutage() {
+        return Condition.of(
+                AVAILABLE,
+                false,
+                next.reason().code(),
+                needsRecovery() ? UnreachableCluster.describeLoss(view) : next.message());
+    }
+
+    private boolean needsRecovery() {
+        return next.reason() == Reason.QUORUM_LOST && state instanceof Lifecycle.Unreachable;
     }
 
     private String why() {

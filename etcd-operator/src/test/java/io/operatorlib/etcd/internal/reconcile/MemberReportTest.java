@@ -186,6 +186,10 @@ class MemberReportTest {
         assertThat(status().phase()).isEqualTo("QuorumLost");
         assertThat(status().reason()).isEqualTo("MemberDataLost");
         assertThat(status().members()).hasSize(3);
+        assertThat(cluster.message("Available")).contains("lost: db-a, db-b").doesNotContain("EtcdRestore");
+        assertThat(cluster.message("Ready"))
+                .startsWith(cluster.message("Available"))
+                .endsWith("}}");
         var restore = Json.parse(Objects.requireNonNull(status().recovery()).manifest());
         assertThat(Json.object(restore, "spec").get("bestVolume").getAsBoolean())
                 .isTrue();

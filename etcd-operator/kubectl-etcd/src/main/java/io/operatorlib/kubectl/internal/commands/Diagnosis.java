@@ -73,9 +73,10 @@ final class Diagnosis {
         var problem = findProblem();
         if (problem.isPresent()) {
             String reason = problem.get().text("reason");
-            // the command replaces the manifest at the end of the message
-            String message = cluster.has("status.recovery")
-                    ? problem.get().text("message").replaceFirst("(?s)\\. To go on with .*", "")
+            // the message of Ready ends with a manifest, which the command replaces
+            var available = cluster.condition("Available");
+            String message = cluster.has("status.recovery") && available.is("reason", reason)
+                    ? available.text("message")
                     : problem.get().text("message");
             String word = problem.get().is("type", "Ready") ? Text.or(cluster.text("status.reason"), reason) : reason;
             return new Verdict(reportedHealth(), word, message, advise(reason), false);

@@ -34,9 +34,6 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                             + " WrongCredentials AccessDenied WrongRegion StoreFull StoreRefused EtcdCredentials InternalError")
                     .split(" "));
 
-    /** In the message of an EtcdRestore that will never run. No field tells that, and a later operator may have more reasons. */
-    private static final String ENDED = "The restore has ended, and the cluster has not been changed";
-
     /** @param spec of the EtcdRestore; the cluster and its ID are added */
     record Proposal(Doc spec, String source, String loses) {}
 
@@ -124,11 +121,19 @@ abstract class ReplaceDataCommand extends ChangeCommand {
     static boolean hasEnded(Doc restore) {
         var ready = restore.condition("Ready");
         return restore.isObserved()
-                && (ready.is("status", "True") || ready.is("reason", "Superseded") || isRefused(ready));
+                && (ready.is("status", "True")
+                        || ready.is("reason", "Superseded")
+                        || findRefusal(restore).exists());
     }
 
-    private static boolean isRefused(Doc ready) {
-        return REFUSALS.contains(ready.text("reason")) || ready.text("message").contains(ENDED);
+    /** The condition that tells why the cluster stays unchanged, if any. {@code Failed} also covers the reasons of a later operator. */
+    private static Doc findRefusal(Doc restore) {
+        var failed = restore.condition("Failed");
+        if (failed.is("status", "True")) {
+            return failed;
+        }
+        var ready = restore.condition("Ready");
+        return REFUSALS.contains(ready.text("reason")) ? ready : Doc.NONE;
     }
 
     /** An edit of the storage may not have reached the members, so their pods tell more than the spec. */
@@ -202,9 +207,9 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                 aftermath = "";
                 throw new Failure(state);
             }
-            if (isRefused(ready) && !current.has("status.restored")) {
-                // its advice to edit the EtcdRestore does not hold for one that is withdrawn
-                throw giveUp(kubectl, restore, state.replaceFirst(": to try again, edit .*", ""));
+            var refusal = findRefusal(current);
+            if (refusal.exists() && !current.has("status.restored")) {
+                throw giveUp(kubectl, restore, Resources.describe(refusal));
             }
             if (wait.lasts("failing", !ADVANCING.contains(ready.text("reason")))) {
                 throw new Failure(state);
@@ -218,8 +223,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                 throw new Failure("the restored cluster has lost its quorum. For the next step: "
                         + kubectl.suggest("etcd", "status", clusterName));
             }
-            // until it begins, a restore quotes its cluster, which advises to create one
-            wait.show(state.replaceFirst("(?s)\\. To go on with the data .*", ""));
+            wait.show(state);
             return false;
         });
         var lines = new ArrayList<>(

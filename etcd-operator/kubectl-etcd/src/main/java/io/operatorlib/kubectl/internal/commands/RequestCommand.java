@@ -10,25 +10,27 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Sets a field of {@code spec.maintenance.requests}, and waits until the operator has carried it out. */
 abstract class RequestCommand extends ChangeCommand {
     private static final String REQUESTS = "spec.maintenance.requests";
+    private static final String CONDITION = "RequestsCompleted";
 
     /** A request that is further ahead was scheduled on purpose. */
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(1);
 
     private enum State {
-        UNSEEN,
         OPEN,
         DONE,
         REFUSED
     }
 
     private final String field;
+
+    /** The ConfigMap in which the operator stores the requests that it has accepted. Later releases keep its format. */
+    private Doc record = Doc.NONE;
 
     RequestCommand(KubectlEtcd plugin, String field) {
         super(plugin);
@@ -98,12 +100,13 @@ abstract class RequestCommand extends ChangeCommand {
         requireActive(cluster);
         requireOperator(kubectl);
         var now = readServerTime(kubectl, cluster);
+        record = readRecord(kubectl, cluster);
         var present = cluster.at(REQUESTS);
         String cancel = kubectl.suggest(
                 "patch", "etcd", cluster.name(), "--type=merge", "-p", removal().toString());
         String goesOn = "The request goes on.\n  Follow it: " + kubectl.suggest("etcd", "status", cluster.name())
                 + "\n  Cancel the rest: " + cancel;
-        if (!present.has(field) || state(cluster) == State.DONE || state(cluster) == State.REFUSED) {
+        if (!present.has(field) || findState(cluster) != State.OPEN) {
             var patch =
                     Doc.NONE.with("metadata.uid", cluster.text("metadata.uid")).with(REQUESTS, request(cluster, now));
             return follow(kubectl, submit(() -> kubectl.patch(Resources.CLUSTERS, cluster.name(), patch), goesOn));
@@ -149,7 +152,8 @@ abstract class RequestCommand extends ChangeCommand {
                 throw new Failure("the request " + label(written)
                         + " is no longer in the spec: another user or a GitOps tool has changed it");
             }
-            var state = state(current);
+            var state = findState(current);
+            String report = current.condition(CONDITION).text("message");
             var ready = current.condition("Ready");
             if (state == State.DONE) {
                 // without a quorum, the operator takes a member that has neither pod nor volume for replaced
@@ -164,13 +168,15 @@ abstract class RequestCommand extends ChangeCommand {
                 return true;
             }
             if (state == State.REFUSED) {
-                throw giveUp(kubectl, written, report(current));
+                throw giveUp(kubectl, written, report);
             }
-            String text = Text.or(report(current), label(current) + " waits")
+            String text = Text.or(report, label(current) + " waits")
                     + (ready.is("reason", "AllServing") ? "" : "; " + ready.text("message"));
-            // a defragmentation leaves the cluster at rest between two members
-            boolean blocked = !current.condition("Progressing").is("status", "True")
-                    && !report(current).endsWith(" is carried out");
+            // for the next poll, because the operator writes the status after the record
+            var before = record;
+            record = wait.tryRead(() -> readRecord(kubectl, written)).orElse(before);
+            // a defragmentation leaves the cluster at rest between two members, and records each
+            boolean blocked = !current.condition("Progressing").is("status", "True") && record.equals(before);
             if (wait.lasts("blocked", blocked)) {
                 throw new Failure(text);
             }
@@ -192,24 +198,40 @@ abstract class RequestCommand extends ChangeCommand {
                         : requests.time(field).toString());
     }
 
-    /** The part of the condition about this request; empty if there is none. */
-    private String report(Doc cluster) {
-        return Stream.of(cluster.condition("RequestsCompleted").text("message").split("; "))
-                .filter(part -> part.startsWith(label(cluster) + " "))
-                .findFirst()
-                .orElse("");
+    private static Doc readRecord(Kubectl kubectl, Doc cluster) {
+        return kubectl.get("configmaps", cluster.name() + "-latch");
     }
 
-    /** The reason of the condition sums up all requests, so only its message tells the state of one. */
-    private State state(Doc cluster) {
-        String report = report(cluster);
-        if (report.isEmpty()) {
-            return State.UNSEEN;
+    /** The reason of the condition sums up all requests, so only the record tells the state of one. */
+    private State findState(Doc cluster) {
+        var accepted = Doc.parse(record.at("metadata.annotations")
+                        .field(Resources.GROUP + "/requests")
+                        .text())
+                .at("accepted." + field);
+        boolean ended = accepted.list("subjects").isEmpty();
+        if (this instanceof Replace) {
+            String member = cluster.at(REQUESTS).text(field);
+            // a cancelled replacement has ended too, and can be requested again
+            boolean replaced = accepted.is("value", member)
+                    && ended
+                    && !Resources.listVoters(cluster).contains(member);
+            return replaced || hasReason(cluster, "Completed") ? State.DONE : State.OPEN;
         }
-        if (report.contains(" is refused, because") || report.contains(" has no effect")) {
+        var time = cluster.at(REQUESTS).time(field);
+        if (!time.isAfter(cluster.time("metadata.creationTimestamp")) || time.isBefore(accepted.time("value"))) {
             return State.REFUSED;
         }
-        return report.contains(" has ended") || report.contains(" has been replaced") ? State.DONE : State.OPEN;
+        if (time.equals(accepted.time("value"))) {
+            return ended ? State.DONE : State.OPEN;
+        }
+        // no other request with a valid time is ever refused
+        return this instanceof MoveLeader && hasReason(cluster, "Refused") ? State.REFUSED : State.OPEN;
+    }
+
+    private static boolean hasReason(Doc cluster, String reason) {
+        var condition = cluster.condition(CONDITION);
+        return condition.is("reason", reason)
+                && condition.number("observedGeneration") == cluster.number("metadata.generation");
     }
 
     private Doc removal() {

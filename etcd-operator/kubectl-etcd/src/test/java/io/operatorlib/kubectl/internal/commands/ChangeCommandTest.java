@@ -28,6 +28,16 @@ class ChangeCommandTest {
         });
     }
 
+    /** Stores a request as the operator does: it has ended when no subject is left. */
+    private void accept(String reason, String field, String value, String... subjects) {
+        var record = Doc.NONE.with("accepted." + field, Map.of("value", value, "subjects", List.of(subjects)));
+        host.set(
+                "configmaps/db-latch",
+                "metadata.annotations",
+                Map.of(Resources.GROUP + "/requests", record.toString()));
+        host.report(DB, "RequestsCompleted", reason.equals("Completed"), reason, "the operator's words");
+    }
+
     private void pressCtrlC() {
         host.onSleep = () -> {
             throw new Interruption();
@@ -206,18 +216,60 @@ class ChangeCommandTest {
     void aRequestHasTheTimeOfTheServerAndIsNotEndedByTheOneBefore() {
         host.clockError = Duration.ofSeconds(-10);
         host.set(DB, RESTART_AT, "2030-06-01T02:00:00+02:00");
-        host.onSleep = () ->
-                host.report(DB, "RequestsCompleted", true, "Completed", "restartAt 2030-06-01T00:00:00Z has ended");
+        host.onSleep = () -> accept("Completed", "restartAt", "2030-06-01T00:00:00Z");
         host.onSleep.run();
         assertThat(host.expect(1, "restart db --timeout 10s")).contains("timed out", "\"restartAt\":null");
 
-        host.onSleep = () -> host.report(
-                DB,
-                "RequestsCompleted",
-                false,
-                "Scheduled",
-                "restartAt 2030-12-24T12:00:00Z has ended; defragmentAt 2031-01-01T00:00:00Z waits for its time");
+        host.onSleep = () -> accept("Scheduled", "restartAt", "2030-12-24T12:00:00Z");
         assertThat(host.expect(0, "restart db")).contains("already under way", "Done");
+    }
+
+    @Test
+    void aRefusedMoveOfTheLeaderIsWithdrawnAndEndsNoOtherRequest() {
+        host.onSleep = () -> accept("Refused", "restartAt", "2030-12-24T12:00:00Z", "a-pod");
+
+        assertThat(host.expect(1, "restart db --timeout 10s")).contains("timed out");
+        assertThat(host.expect(1, "move-leader db")).contains("the operator's words", "withdrawn");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2029-01-01T00:00:00Z", "2030-05-01T00:00:00Z", "2030-02-30T00:00:00Z"})
+    void aRequestWithoutEffectIsOverwritten(String time) {
+        host.set(DB, RESTART_AT, time);
+        accept("Scheduled", "restartAt", "2030-06-01T00:00:00Z");
+        host.onSleep = () -> accept("Scheduled", "restartAt", "2030-12-24T12:00:00Z");
+
+        assertThat(host.expect(0, "restart db")).contains("Done: restartAt 2030-12-24T12:00:00Z");
+    }
+
+    @Test
+    void aCancelledReplacementCanBeRequestedAgain() {
+        accept("Completed", "replaceMember", "db-a");
+        host.onSleep = () -> accept("InProgress", "replaceMember", "db-a");
+        assertThat(host.expect(1, "replace db db-a --timeout 10s")).contains("timed out");
+
+        host.onSleep = () -> host.set(DB, "status.members", List.of(Map.of("name", "db-d", "role", "Voter")));
+        assertThat(host.expect(0, "replace db db-a")).contains("already under way", "Done");
+    }
+
+    @Test
+    void aRequestInAClusterAtRestIsBlockedOnlyWhileItsRecordStaysTheSame() {
+        host.onSleep = () -> accept("InProgress", "defragmentAt", "2030-12-24T12:00:00Z", "db-a");
+        assertThat(host.expect(1, "defragment db --timeout 3m"))
+                .contains("goes on")
+                .doesNotContain("timed out");
+
+        host.onSleep = () -> host.set(
+                "configmaps/db-latch", "metadata.resourceVersion", host.now().toString());
+        assertThat(host.expect(1, "defragment db --timeout 3m")).contains("timed out");
+    }
+
+    @Test
+    void aRequestIsNotMadeIfItsRecordCannotBeRead() {
+        host.forbidden = "get configmaps";
+
+        assertThat(host.expect(1, "restart db")).contains("not permitted");
+        assertThat(host.get(DB).has(RESTART_AT)).isFalse();
     }
 
     @Test
@@ -257,15 +309,14 @@ class ChangeCommandTest {
     @Test
     void aRestoreThatHasEndedForAnUnknownReasonBlocksNoOther() {
         host.add("etcdrestores/earlier", "{spec: {cluster: db}}");
-        host.onSleep = () -> host.keys("etcdrestores")
-                .forEach(key -> host.report(
-                        key,
-                        "Ready",
-                        false,
-                        "OfALaterRelease",
-                        "no. The restore has ended, and the cluster has not been changed"));
+        host.onSleep = () -> host.keys("etcdrestores").forEach(key -> {
+            host.report(key, "Ready", false, "OfALaterRelease", "no: edit it");
+            host.report(key, "Failed", true, "OfALaterRelease", "no");
+        });
         host.onSleep.run();
-        assertThat(host.expect(1, "restore db -y")).contains("Created", "withdrawn");
+        assertThat(host.expect(1, "restore db -y"))
+                .contains("Created", "withdrawn")
+                .doesNotContain("edit it");
     }
 
     @Test

@@ -122,6 +122,8 @@ final class FakeHost implements Host {
                 reason,
                 "message",
                 message,
+                "observedGeneration",
+                get(key).number("metadata.generation"),
                 "lastTransitionTime",
                 serverTime.toString())));
         set(key, "status.conditions", conditions);

@@ -32,7 +32,7 @@ class StatusCommandTest {
                 false,
                 "QuorumLost",
                 "1 of 3 members have their data; lost: db-b, db-c. To go on with the data of db-a, create: {}");
-        host.report(DB, "Available", false, "QuorumLost", "");
+        host.report(DB, "Available", false, "QuorumLost", "1 of 3 members have their data; lost: db-b, db-c");
         host.set(DB, "status.recovery.member", "db-a");
         host.set(DB, "status.reason", "MemberDataLost");
         host.set(DB, "status.leader", Doc.NONE);

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A cluster whose etcd does not answer quorum reads. Without the member list, no member is added or removed. {@link Corrections}
@@ -34,6 +33,7 @@ public final class UnreachableCluster {
     private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final BootstrapRecord record;
+    private final List<String> members;
     private final ClusterView view;
     private final Survivors survivors;
     private final Outage outage;
@@ -43,13 +43,14 @@ public final class UnreachableCluster {
         this.seen = view.seen();
         this.inventory = view.inventory();
         this.record = view.record();
+        this.members = record.hasFormed() ? record.formed() : record.seeds();
         this.survivors = seen.externalState(Survivors.class).known().orElse(Survivors.NONE);
         this.outage = new Outage(inventory, record.formed(), survivors.names(seen.meta()));
     }
 
     public static Contribution of(ClusterView view) {
         var cluster = new UnreachableCluster(view);
-        var members = view.hasFormed() ? view.record().formed() : view.record().seeds();
+        var members = cluster.members;
         var unknown = (ExternalState.Unknown<Membership>) view.seen().externalState(Membership.class);
         var upkeep = Contribution.of(view.inventory().restoreLabels(ClusterResources.plan(view.seen(), members.size())))
                 .with(view.requeueAt(cluster.outage.longAt())); // no event tells that an outage has become long
@@ -65,8 +66,7 @@ public final class UnreachableCluster {
     }
 
     /** Empty unless the quorum is lost. */
-    private Optional<Report> lost() {
-        var members = record.hasFormed() ? record.formed() : record.seeds();
+    private Optional<Report> findLoss() {
         long withData = members.stream().filter(this::hasData).count();
         if (withData == 0) {
             return Optional.of(Report.blocked(
@@ -83,25 +83,34 @@ public final class UnreachableCluster {
                                             + proposeRecovery().declareBackup()
                                     : "")));
         }
-        if (withData >= Quorum.of(members.size())) {
-            return outage.isLong()
-                    ? Optional.of(quorumLost("there has been no quorum for minutes (" + outage.causes(view)
-                            + "). The cluster recovers by itself, with all writes, if a majority returns"))
-                    : Optional.empty();
+        boolean mayReturn = withData >= Quorum.of(members.size());
+        if (mayReturn && !outage.isLong()) {
+            return Optional.empty();
         }
-        String counted = withData + " of " + members.size() + " members have their data; lost: "
-                + members.stream().filter(name -> !hasData(name)).collect(Collectors.joining(", "));
         return Optional.of(
-                record.hasFormed()
-                        ? quorumLost(counted + ". The other members have no quorum")
+                mayReturn || record.hasFormed()
+                        ? Report.blocked(
+                                Reason.QUORUM_LOST,
+                                describeLoss() + ". " + proposeRecovery().describe())
                         : Report.blocked(
                                 Reason.BOOTSTRAP_BROKEN,
-                                counted + ". It is not known whether the cluster had stored any data: delete the"
+                                describeLoss() + ". It is not known whether the cluster had stored any data: delete the"
                                         + " EtcdCluster and create it again"));
     }
 
-    private Report quorumLost(String why) {
-        return Report.blocked(Reason.QUORUM_LOST, why + ". " + proposeRecovery().describe());
+    /** Why the quorum is lost, without the advice. */
+    public static String describeLoss(ClusterView view) {
+        return new UnreachableCluster(view).describeLoss();
+    }
+
+    private String describeLoss() {
+        var lost = members.stream().filter(name -> !hasData(name)).toList();
+        int withData = members.size() - lost.size();
+        return withData >= Quorum.of(members.size())
+                ? "there has been no quorum for minutes (" + outage.causes(view)
+                        + "). The cluster recovers by itself, with all writes, if a majority returns"
+                : withData + " of " + members.size() + " members have their data; lost: " + String.join(", ", lost)
+                        + (record.hasFormed() ? ". The other members have no quorum" : "");
     }
 
     /** How a cluster that has lost its quorum can go on; empty if only a backup helps. */
@@ -138,7 +147,7 @@ public final class UnreachableCluster {
     }
 
     private Report diagnose(String why) {
-        var lost = outage.seemsToServe() ? Optional.<Report>empty() : lost();
+        var lost = outage.seemsToServe() ? Optional.<Report>empty() : findLoss();
         if (lost.isPresent()) {
             return lost.get();
         }

@@ -72,32 +72,32 @@ public final class IntegritySteps {
 
     private Plan<ClusterStatus> plan(Voters voters) {
         if (!enabled) {
-            return stored(CorruptMembers.NONE);
+            return store(CorruptMembers.NONE);
         }
         var comparison = current(voters).orElse(Comparison.NONE);
         if (comparison.differs()) {
-            return found(comparison);
+            return recordDifference(comparison);
         }
-        return comparison.verdict() == Verdict.SAME ? agreed(voters, comparison) : Plan.withoutStatus();
+        return comparison.verdict() == Verdict.SAME ? recordAgreement(voters, comparison) : Plan.withoutStatus();
     }
 
-    private Plan<ClusterStatus> found(Comparison comparison) {
+    private Plan<ClusterStatus> recordDifference(Comparison comparison) {
         boolean repeated = !recorded.names().isEmpty() && !recorded.names().containsAll(comparison.differing());
         var found = new CorruptMembers(
                 comparison.differing(),
                 comparison.verdict() == Verdict.MINORITY_DIFFERS,
                 recorded.repeats() + (repeated ? 1 : 0));
-        return stored(found).warningEvent("CorruptionFound", found.describe(seen.spec(), comparison.voters()));
+        return store(found).warningEvent("CorruptionFound", found.describe(seen.spec(), comparison.voters()));
     }
 
-    private Plan<ClusterStatus> agreed(Voters voters, Comparison comparison) {
+    private Plan<ClusterStatus> recordAgreement(Voters voters, Comparison comparison) {
         var removed = recorded.names().stream()
                 .filter(name -> !voters.names().contains(name))
                 .toList();
         if (!voters.alarmed() && voters.names().size() >= view.size()) {
-            return stored(CorruptMembers.NONE);
+            return store(CorruptMembers.NONE);
         }
-        var plan = stored(
+        var plan = store(
                 removed.isEmpty()
                         ? CorruptMembers.NONE
                         : new CorruptMembers(removed, recorded.majority(), recorded.repeats()));
@@ -113,7 +113,7 @@ public final class IntegritySteps {
         return voters.alarmed() && (!voters.names().containsAll(recorded.names()) || voters.alarmsNameFormerMembers());
     }
 
-    private Plan<ClusterStatus> stored(CorruptMembers corrupt) {
+    private Plan<ClusterStatus> store(CorruptMembers corrupt) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         return corrupt.equals(recorded) ? plan : plan.patch(view.map(), corrupt.stored());
     }

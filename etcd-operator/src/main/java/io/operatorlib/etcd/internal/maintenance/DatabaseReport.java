@@ -93,8 +93,8 @@ public final class DatabaseReport {
         long fullest =
                 members.stream().mapToLong(Etcd.Database::sizeInUse).max().orElseThrow();
         long tolerance = tolerance(largest);
-        long shown = shown(largest, size, tolerance);
-        return new ClusterStatus.Database(shown, Math.min(shown, shown(fullest, inUse, tolerance)), quota, alarms);
+        long shown = stabilize(largest, size, tolerance);
+        return new ClusterStatus.Database(shown, Math.min(shown, stabilize(fullest, inUse, tolerance)), quota, alarms);
     }
 
     /** The size of one member's file; null if it is not known. */
@@ -106,7 +106,7 @@ public final class DatabaseReport {
                 .orElse(null);
         return Databases.of(seen)
                 .of(id)
-                .map(one -> shown(one.size(), before, tolerance(one.size())))
+                .map(one -> stabilize(one.size(), before, tolerance(one.size())))
                 .orElse(before);
     }
 
@@ -114,7 +114,7 @@ public final class DatabaseReport {
         return Math.max(Space.MIB, size / 100 * TOLERANCE_PERCENT);
     }
 
-    private static long shown(long bytes, @Nullable Long before, long tolerance) {
+    private static long stabilize(long bytes, @Nullable Long before, long tolerance) {
         return before != null && Math.abs(bytes - before) <= tolerance ? before : Space.mebibytes(bytes) * Space.MIB;
     }
 

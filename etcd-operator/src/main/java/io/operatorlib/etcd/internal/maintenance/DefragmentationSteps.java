@@ -64,30 +64,30 @@ final class DefragmentationSteps {
     }
 
     /** Follows an attempt to its end. */
-    Contribution following(DefragmentationRecord.Attempt attempt) {
+    Contribution follow(DefragmentationRecord.Attempt attempt) {
         var after = cluster.spaces().stream()
                 .filter(space -> space.name().equals(attempt.member()))
                 .findFirst();
         if (after.isPresent()) {
-            return ended(attempt, after.get());
+            return finish(attempt, after.get());
         }
         boolean sameProcess = attempt.process().equals(process(attempt.member(), view.inventory()));
         if (!sameProcess || !goesOn(attempt, view.inventory())) {
-            return failed(
+            return recordFailure(
                     attempt, sameProcess ? "it has not answered within the deadline" : "it was stopped meanwhile");
         }
         return hold(attempt);
     }
 
-    private Contribution ended(DefragmentationRecord.Attempt attempt, Space after) {
+    private Contribution finish(DefragmentationRecord.Attempt attempt, Space after) {
         boolean sameProcess = attempt.process().equals(process(attempt.member(), view.inventory()));
         // a busy database may have grown again, and one without free space does not shrink
         boolean packed = attempt.sent() && sameProcess && after.free() < Math.max(attempt.free() / 2, Space.MIB);
         if (after.size() >= attempt.size() && !packed) {
             if (!sameProcess) {
-                return failed(attempt, "it was restarted meanwhile; see whether its memory suffices");
+                return recordFailure(attempt, "it was restarted meanwhile; see whether its memory suffices");
             }
-            return failed(
+            return recordFailure(
                     attempt,
                     attempt.sent()
                             ? "its database has not shrunk; see its log, and whether its disk is full"
@@ -95,16 +95,15 @@ final class DefragmentationSteps {
         }
         String what = "defragmented " + attempt.member() + " from " + Space.text(attempt.size()) + " to "
                 + Space.text(after.size());
-        var plan = stored(record.succeeded(attempt, seen.now(), cluster.names(), cluster.hasNoSpace()))
+        var plan = store(record.succeeded(attempt, seen.now(), cluster.names(), cluster.hasNoSpace()))
                 .event("Defragmented", what);
         return Contribution.of(plan).with(Report.routine(Reason.DEFRAGMENTING, what));
     }
 
-    private Contribution failed(DefragmentationRecord.Attempt attempt, String why) {
+    private Contribution recordFailure(DefragmentationRecord.Attempt attempt, String why) {
         String what = "the defragmentation of " + attempt.member() + " has failed: " + why;
-        return Contribution.of(
-                stored(record.failed(what, seen.now(), seen.meta().generation()))
-                        .warningEvent("DefragmentationFailed", what));
+        return Contribution.of(store(record.failed(what, seen.now(), seen.meta().generation()))
+                .warningEvent("DefragmentationFailed", what));
     }
 
     /** The failure because of which nothing begins now. */
@@ -144,17 +143,17 @@ final class DefragmentationSteps {
                 .filter(voter -> space.member().leader() && !voter.leader())
                 .max(Comparator.comparing(voter -> record.finishedAt(voter.name(), seen.now())));
         var proposal = record.preparing()
-                ? Proposal.of(priority, Impact.STALL, begun(space, request).event("Defragmenting", what))
+                ? Proposal.of(priority, Impact.STALL, begin(space, request).event("Defragmenting", what))
                         .withMember(space.name())
                         .withSuccessor(successor)
-                : Proposal.of(priority, Impact.STALL, stored(record.withPreparing(true)));
+                : Proposal.of(priority, Impact.STALL, store(record.withPreparing(true)));
         return Contribution.of(proposal.withReport(Report.routine(Reason.DEFRAGMENTING, what))
                 .withFallback(cause -> idle(due).and(waits.apply(cause))));
     }
 
     /** The steps while nothing begins. */
     Plan<ClusterStatus> idle(List<Space> due) {
-        var plan = record.preparing() ? stored(record.withPreparing(false)) : Plan.<ClusterStatus>withoutStatus();
+        var plan = record.preparing() ? store(record.withPreparing(false)) : Plan.<ClusterStatus>withoutStatus();
         for (Space space : due) {
             var obstacle = cluster.obstacle(space);
             plan = obstacle.isPresent() ? plan.warningEvent("DefragmentationRefused", obstacle.get()) : plan;
@@ -162,7 +161,7 @@ final class DefragmentationSteps {
         return plan.and(view.requeueAt(pause().map(failure -> Instant.ofEpochSecond(failure.retryAt()))));
     }
 
-    private Plan<ClusterStatus> begun(Space space, String request) {
+    private Plan<ClusterStatus> begin(Space space, String request) {
         var attempt = new DefragmentationRecord.Attempt(
                 space.name(),
                 process(space.name(), view.inventory()),
@@ -172,7 +171,7 @@ final class DefragmentationSteps {
                 request,
                 false);
         var membership = view.membership();
-        return stored(record.with(attempt))
+        return store(record.with(attempt))
                 .run(new MaintenanceAction.Defragment(
                         membership.clusterId(),
                         membership.ids(),
@@ -182,7 +181,7 @@ final class DefragmentationSteps {
                 .patch(view.map(), record.with(attempt.asSent()).stored());
     }
 
-    private Plan<ClusterStatus> stored(DefragmentationRecord changed) {
+    private Plan<ClusterStatus> store(DefragmentationRecord changed) {
         return Plan.<ClusterStatus>withoutStatus().patch(view.map(), changed.stored());
     }
 }

@@ -121,20 +121,20 @@ public final class MaintenanceSteps {
         if (attempt != null
                 || (!requested.isEmpty() && steps.whyNot(requested).isEmpty() && (allAnswer || alarm.isEmpty()))) {
             var work = attempt != null
-                    ? steps.following(attempt)
+                    ? steps.follow(attempt)
                     : steps.propose(
                             requested,
                             alarm.isPresent() ? Priority.NO_SPACE : Priority.REQUEST,
                             request.orElseThrow().value(),
                             requests::reportWait);
-            return alarm.map(full -> full.working(work, "The members are being defragmented"))
+            return alarm.map(full -> full.reportWork(work, "The members are being defragmented"))
                     .orElse(work);
         }
         if (alarm.isPresent()) {
             return alarm.get().steps();
         }
         return record.hasAlarm()
-                ? Contribution.of(NoSpaceSteps.forgotten(Plan.withoutStatus(), cluster, record))
+                ? Contribution.of(NoSpaceSteps.forgetAlarm(Plan.withoutStatus(), cluster, record))
                 : routine(cluster, record);
     }
 

@@ -91,16 +91,16 @@ final class NoSpaceSteps {
                 .filter(voter -> voter.state() == MemberState.VOTER_SERVING)
                 .count();
         if (spaces.isEmpty() || spaces.size() < serving || databases.stream().noneMatch(Etcd.Database::noSpace)) {
-            return working(Contribution.NONE, "The sizes are being read");
+            return reportWork(Contribution.NONE, "The sizes are being read");
         }
         var full = spaces.stream().filter(Space::isFull).toList();
         // a member that is being stopped still has its former quota
         boolean stopping = cluster.voters().stream().anyMatch(voter -> voter.state() == MemberState.VOTER_LEAVING);
         if (full.isEmpty() && !stopping && !cluster.hasOtherErrors()) {
-            return disarmed(spaces);
+            return disarm(spaces);
         }
         if (full.isEmpty()) {
-            return working(idle(), "The alarm is cleared once no member is stopping or reports another error");
+            return reportWork(idle(), "The alarm is cleared once no member is stopping or reports another error");
         }
         boolean automatic = DefragmentationPolicy.of(seen.spec()).isAutomatic();
         boolean inVain = full.stream()
@@ -112,15 +112,15 @@ final class NoSpaceSteps {
             long revision =
                     databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
             return mayCompact
-                    ? compacted(full.get(0), revision)
-                    : blocked(
+                    ? compact(full.get(0), revision)
+                    : reportBlock(
                             idle(),
                             "To delete all history and keep the present values, set"
                                     + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
                                     + DatabaseReport.compactionAdvice(seen.spec()));
         }
         if (!automatic) {
-            return blocked(
+            return reportBlock(
                     idle(),
                     "To free space, set " + DefragmentationPolicy.PATH + "automatic: true, or set " + Request.PATH
                             + "defragmentAt to the present time");
@@ -128,8 +128,8 @@ final class NoSpaceSteps {
         var steps = defragmentation.propose(full, Priority.NO_SPACE, "", this::reportWait);
         return defragmentation
                 .whyNot(full)
-                .map(why -> blocked(steps, "No space is freed: " + why))
-                .orElseGet(() -> working(steps, "The members are being defragmented"));
+                .map(why -> reportBlock(steps, "No space is freed: " + why))
+                .orElseGet(() -> reportWork(steps, "The members are being defragmented"));
     }
 
     /** Tells whether defragmentations fail that are not expected to make room anyway. */
@@ -150,25 +150,25 @@ final class NoSpaceSteps {
                         .allMatch(emptied -> cluster.obstacle(emptied).isEmpty());
     }
 
-    private Contribution disarmed(List<Space> spaces) {
+    private Contribution disarm(List<Space> spaces) {
         var limits = new TreeMap<Long, Long>();
         spaces.forEach(space -> limits.put(space.member().id(), space.limit()));
         var plan = defragmentation
                 .idle(List.of())
                 .run(new MaintenanceAction.Disarm(view.membership().clusterId(), limits))
                 .event("AlarmCleared", "cleared the alarm NOSPACE: all databases have room again");
-        return working(Contribution.of(forgotten(plan, cluster, record)), "The alarm is being cleared");
+        return reportWork(Contribution.of(forgetAlarm(plan, cluster, record)), "The alarm is being cleared");
     }
 
     /** The plan, after which nothing is remembered of an alarm. */
-    static Plan<ClusterStatus> forgotten(
+    static Plan<ClusterStatus> forgetAlarm(
             Plan<ClusterStatus> plan, MaintainedCluster cluster, DefragmentationRecord record) {
         return record.hasAlarm()
                 ? plan.patch(cluster.view().map(), record.withCompacted(0).stored())
                 : plan;
     }
 
-    private Contribution compacted(Space full, long revision) {
+    private Contribution compact(Space full, long revision) {
         var due = record.compacted() == 0
                 ? seen.now()
                 : cluster.names().stream()
@@ -177,7 +177,7 @@ final class NoSpaceSteps {
                         .orElseThrow()
                         .plus(BETWEEN_COMPACTIONS);
         if (revision <= record.compacted() || due.isAfter(seen.now())) {
-            return blocked(
+            return reportBlock(
                     idle().with(view.requeueAt(due)),
                     "The history is deleted, and the present values are too large: delete keys, or " + larger(full));
         }
@@ -189,7 +189,7 @@ final class NoSpaceSteps {
                         "HistoryDeleted",
                         "deleted the history before revision " + revision + " to end the alarm NOSPACE"
                                 + DatabaseReport.compactionAdvice(seen.spec()));
-        return working(
+        return reportWork(
                 Contribution.of(Proposal.of(Priority.NO_SPACE, Impact.DROP_HISTORY, plan)
                         .withReport(Report.waiting(Reason.MEMBER_COMPLAINS, "compacting"))
                         .withFallback(cause -> defragmentation.idle(List.of()).and(reportWait(cause)))),
@@ -205,11 +205,11 @@ final class NoSpaceSteps {
         return Contribution.of(defragmentation.idle(List.of()));
     }
 
-    Contribution working(Contribution steps, String what) {
+    Contribution reportWork(Contribution steps, String what) {
         return report(steps, what, Report.Level.WAITING);
     }
 
-    private Contribution blocked(Contribution steps, String remedy) {
+    private Contribution reportBlock(Contribution steps, String remedy) {
         return report(steps, remedy, Report.Level.BLOCKED);
     }
 }

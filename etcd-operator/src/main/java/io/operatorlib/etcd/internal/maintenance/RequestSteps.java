@@ -76,7 +76,7 @@ final class RequestSteps {
     /** The steps and the condition; none if there has never been a request. */
     Contribution propose() {
         for (Request request : Request.values()) {
-            cancelled(request);
+            cancelIfRemoved(request);
             request.problem(seen.spec()).ifPresent(why -> report(State.Refused, why));
             request.value(seen.spec()).ifPresent(value -> follow(request, value));
         }
@@ -95,7 +95,7 @@ final class RequestSteps {
         return Condition.of(CONDITION, state == State.Completed, state.name(), String.join("; ", reports) + more);
     }
 
-    private void cancelled(Request request) {
+    private void cancelIfRemoved(Request request) {
         var last = stored.last(request).filter(accepted -> !accepted.subjects().isEmpty());
         if (cluster.isPresent()
                 && last.isPresent()

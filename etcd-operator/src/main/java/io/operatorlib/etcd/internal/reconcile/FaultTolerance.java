@@ -42,7 +42,7 @@ final class FaultTolerance {
                                 TYPE,
                                 false,
                                 crowd.zone() ? "SharedZone" : "SharedNode",
-                                (even ? bySize + ". " : "") + crowded(known, crowd))))
+                                (even ? bySize + ". " : "") + describeCrowd(known, crowd))))
                 .or(() -> countHealthy(view, size))
                 .orElseGet(() -> Condition.of(TYPE, true, even ? "EvenSize" : "OddSize", bySize));
     }
@@ -78,7 +78,7 @@ final class FaultTolerance {
                         : "enabled to false to accept the loss of the data");
     }
 
-    private static String crowded(Placement placement, Placement.Crowd crowd) {
+    private static String describeCrowd(Placement placement, Placement.Crowd crowd) {
         String kind = crowd.zone() ? "zone" : "node";
         String where = crowd.members().stream().map(PodView::name).collect(Collectors.joining(", "))
                 + (crowd.zone() ? " run in the zone " : " run on the node ") + crowd.name()

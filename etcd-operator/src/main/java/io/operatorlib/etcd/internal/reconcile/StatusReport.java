@@ -91,9 +91,9 @@ final class StatusReport {
                 .filter(any -> view.hasStarted())
                 .flatMap(record -> new UpgradeSnapshot(seen, inventory, record).condition(Optional.of(view.target())));
         var conditions = encryption
-                .reported(snapshot.map(safe::condition).orElse(safe))
+                .addTo(snapshot.map(safe::condition).orElse(safe))
                 .and(database.plan(AVAILABLE, !view.endpoints().isEmpty()));
-        return warned(Plan.of(status(findReason(conditions.conditions()))).and(conditions), accepted);
+        return addWarnings(Plan.of(status(findReason(conditions.conditions()))).and(conditions), accepted);
     }
 
     private ClusterStatus status(String reason) {
@@ -101,7 +101,7 @@ final class StatusReport {
         return new ClusterStatus(
                 phase(),
                 voters.map(List::size).orElse(null),
-                voters.map(StatusReport::serving).orElse(null),
+                voters.map(StatusReport::countServing).orElse(null),
                 membership.flatMap(StatusReport::lowestVersion).orElse(null),
                 view.findRecord()
                         .map(record -> Long.toHexString(record.clusterId()))
@@ -268,7 +268,7 @@ final class StatusReport {
                                 view.nodes())));
     }
 
-    private Plan<ClusterStatus> warned(Plan<ClusterStatus> plan, Condition accepted) {
+    private Plan<ClusterStatus> addWarnings(Plan<ClusterStatus> plan, Condition accepted) {
         var warned = plan;
         if (next.level() == Report.Level.BLOCKED
                 || next.reason() == Reason.POD_NOT_RUNNING
@@ -297,7 +297,7 @@ final class StatusReport {
         return Addresses.memberName(seen.meta(), listed.peerUrl());
     }
 
-    private static int serving(List<Membership.Member> members) {
+    private static int countServing(List<Membership.Member> members) {
         return (int) members.stream().filter(Membership.Member::serving).count();
     }
 

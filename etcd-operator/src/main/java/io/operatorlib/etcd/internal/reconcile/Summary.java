@@ -206,7 +206,7 @@ final class Summary {
 
     /** A write that keeps being refused is why a change does not go on. Other reports keep their reason. */
     private Report addRefusal(Report other) {
-        return Refusals.lasting(view.seen())
+        return Refusals.describeLasting(view.seen())
                 .filter(any -> !view.spec().isPaused())
                 .map(refusal -> other.level() == Report.Level.WAITING && other.reason() != Reason.HIBERNATED
                         ? Report.waiting(Reason.OBJECT_REFUSED, refusal)

@@ -38,7 +38,7 @@ record Authority(String trusted, Certificate signer, Certificate next) {
      * @param before what members trust already, if they have certificates whose authority was lost
      */
     static Authority create(String name, Instant now, String before) {
-        var created = created(name, now);
+        var created = createCertificate(name, now);
         return before.isBlank()
                 ? new Authority(created.chain(), created, NONE)
                 : new Authority(before + created.chain(), NONE, created);
@@ -46,12 +46,12 @@ record Authority(String trusted, Certificate signer, Certificate next) {
 
     /** The successor of a deleted authority whose key was kept. The replacement takes its usual course, and interrupts no client. */
     static Authority succeed(String name, Instant now, String before, Certificate spare) {
-        var created = created(name, now);
+        var created = createCertificate(name, now);
         return new Authority(before + created.chain(), spare, created);
     }
 
     /** Some clients keep only one authority of each name, so each has another. A common name has at most 64 characters. */
-    private static Certificate created(String name, Instant now) {
+    private static Certificate createCertificate(String name, Instant now) {
         String start = name.substring(0, Math.min(name.length(), NAME_LENGTH));
         return Certificate.authority(start + " " + now, now, VALIDITY);
     }
@@ -62,7 +62,7 @@ record Authority(String trusted, Certificate signer, Certificate next) {
      * @param trustedByAll whether all members have started with {@link #trusted}, and clients had time to load it
      * @param adopted whether all certificates are from the signer, and clients had time to load them
      */
-    Authority advanced(String name, Instant now, boolean trustedByAll, boolean adopted) {
+    Authority advance(String name, Instant now, boolean trustedByAll, boolean adopted) {
         if (!next.equals(NONE)) {
             // without a signer no member can be added, so clients get no time
             boolean known = !canSign()
@@ -72,7 +72,7 @@ record Authority(String trusted, Certificate signer, Certificate next) {
             return trustedByAll && known ? new Authority(trusted, next, NONE) : this;
         }
         if (signer.isDue(now)) {
-            var created = created(name, now);
+            var created = createCertificate(name, now);
             return new Authority(trusted + created.chain(), signer, created);
         }
         return adopted ? new Authority(signer.chain(), signer, NONE) : this;

@@ -80,7 +80,7 @@ public final class CertificateIssuer {
     public Plan<ClusterStatus> plan() {
         var members = members();
         boolean needed = isDeclared() || !members.isEmpty();
-        var plan = makeRoom().and(storeCopies(needed ? issued(members) : Plan.withoutStatus()));
+        var plan = makeRoom().and(storeCopies(needed ? issue(members) : Plan.withoutStatus()));
         plan = isPaused() ? plan : withoutFormer(plan, members);
         if (!renewed.isEmpty()) {
             plan = plan.event("CertificatesIssued", "issued certificates for " + String.join(", ", renewed));
@@ -100,7 +100,7 @@ public final class CertificateIssuer {
         var plan = Plan.<ClusterStatus>withoutStatus();
         String name = SecretNames.copies(cluster().name());
         if (!copies.equals(TlsCopies.NONE) && canCopiesWait()) {
-            plan = stored(plan, name, name, copies.files());
+            plan = store(plan, name, name, copies.files());
         }
         var authority = findSigningAuthority();
         return isDeclared()
@@ -147,7 +147,7 @@ public final class CertificateIssuer {
                     .map(secret -> before.delete(secret.named()))
                     .orElse(before);
         }
-        var plan = canCopiesWait() ? before : stored(before, name, name, copies.files());
+        var plan = canCopiesWait() ? before : store(before, name, name, copies.files());
         return copies.mountedFiles().equals(TlsCopies.of(seen).mountedFiles()) ? plan : refreshMounts(plan);
     }
 
@@ -165,7 +165,7 @@ public final class CertificateIssuer {
     }
 
     /** Creates or renews the Secrets of the authority, of clients and of these members. */
-    private Plan<ClusterStatus> issued(Set<String> members) {
+    private Plan<ClusterStatus> issue(Set<String> members) {
         var found = find(SecretNames.authority(cluster()));
         if (found.filter(IssuedSecret::damaged).isPresent()) {
             return Plan.withoutStatus(); // what it signs would not work; SecretsValid says so
@@ -176,13 +176,13 @@ public final class CertificateIssuer {
         var authority = found.map(Authority::of)
                 .map(known -> isPaused()
                         ? known
-                        : known.advanced(
+                        : known.advance(
                                 cluster().name(),
                                 seen.now(),
                                 isTrusted(known) && isKnownToClients(known),
                                 isAdopted(known)))
                 .orElseGet(this::createAuthority);
-        var plan = stored(Plan.withoutStatus(), SecretNames.authority(cluster()), "", authority.files());
+        var plan = store(Plan.withoutStatus(), SecretNames.authority(cluster()), "", authority.files());
         plan = withCertificate(plan, authority, SecretNames.client(cluster().name()), "", List.of());
         for (String member : members) {
             plan = withCertificate(plan, authority, member, member, names(member));
@@ -196,7 +196,7 @@ public final class CertificateIssuer {
         var files = new TreeMap<String, String>();
         put(files, Files.COMMON, authority.signer());
         String spare = SecretNames.spare(cluster());
-        return stored(plan, spare, spare, files);
+        return store(plan, spare, spare, files);
     }
 
     private Authority createAuthority() {
@@ -208,7 +208,7 @@ public final class CertificateIssuer {
                         && spare.problem(spare.chain(), seen.now()).isEmpty())
                 .map(spare -> Authority.succeed(cluster().name(), seen.now(), before, spare))
                 .orElseGet(() -> Authority.create(
-                        cluster().name(), seen.now(), certified().isEmpty() ? "" : before));
+                        cluster().name(), seen.now(), listCertifiedPods().isEmpty() ? "" : before));
     }
 
     private Plan<ClusterStatus> withoutFormer(Plan<ClusterStatus> before, Set<String> members) {
@@ -239,7 +239,7 @@ public final class CertificateIssuer {
     }
 
     /** The pods that mount an issued certificate, also those that restore data beside the members. */
-    private List<PodView> certified() {
+    private List<PodView> listCertifiedPods() {
         return seen.owned(PodView.class).stream()
                 .filter(pod -> tls(pod).filter(tls -> tls.secrets() == null).isPresent())
                 .toList();
@@ -250,7 +250,7 @@ public final class CertificateIssuer {
         boolean bundled = copies.overlaps()
                 && copies.bundle().add(Trusted.of(authority.trusted())).equals(copies.bundle());
         var trust = bundled ? Optional.of(copies.trust()) : ClusterTls.identify(authority.trusted());
-        return certified().stream()
+        return listCertifiedPods().stream()
                 .allMatch(pod -> tls(pod).map(MemberTls::trust).equals(trust)
                         && (pod.ready() || !inventory.pods().containsKey(pod.name())));
     }
@@ -299,7 +299,7 @@ public final class CertificateIssuer {
     /** The members whose pods mount a certificate, or whose next pods will. */
     private Set<String> members() {
         var members = new TreeSet<String>();
-        certified().forEach(pod -> members.add(pod.name()));
+        listCertifiedPods().forEach(pod -> members.add(pod.name()));
         BootstrapRecord.find(seen)
                 .map(BootstrapRecord::read)
                 .ifPresent(record -> inventory.claims().keySet().stream()
@@ -376,7 +376,7 @@ public final class CertificateIssuer {
                 && (renews || !isGood(present.map(IssuedSecret::gateway), authority, names))) {
             put(files, Files.GATEWAY, authority.signer().issue("", names, seen.now(), VALIDITY));
         }
-        return authority.canSign() || present.isPresent() ? stored(plan, name, member, files) : plan;
+        return authority.canSign() || present.isPresent() ? store(plan, name, member, files) : plan;
     }
 
     private boolean isGood(Optional<Certificate> present, Authority authority, List<String> names) {
@@ -392,8 +392,7 @@ public final class CertificateIssuer {
     }
 
     /** Creates a Secret, or changes the files that differ. */
-    private Plan<ClusterStatus> stored(
-            Plan<ClusterStatus> plan, String name, String member, Map<String, String> files) {
+    private Plan<ClusterStatus> store(Plan<ClusterStatus> plan, String name, String member, Map<String, String> files) {
         var present = find(name);
         if (present.isEmpty() && isPaused()) {
             return plan;

@@ -56,12 +56,12 @@ public final class ClientAdmission {
             return plan;
         }
         if (!isDeclared(seen) || isOn(seen).orElse(false)) {
-            return recorded(seen).isEmpty()
+            return readRecord(seen).isEmpty()
                     ? plan
                     : plan.patch(map.get(), BootstrapRecord.removeAnnotation(HAS_CLIENTS));
         }
         boolean off = refused || isOn(seen).isPresent();
-        return off && hasClients(seen) && !recorded(seen).equals(id(seen))
+        return off && hasClients(seen) && !readRecord(seen).equals(id(seen))
                 ? plan.patch(map.get(), BootstrapRecord.annotate(HAS_CLIENTS, id(seen)))
                 : plan;
     }
@@ -78,13 +78,13 @@ public final class ClientAdmission {
     /** The pods of a cluster that a restore has replaced do not count, however long they terminate. */
     private static boolean hasClients(Observed<ClusterSpec, ?> seen) {
         String id = id(seen);
-        return recorded(seen).equals(id)
+        return readRecord(seen).equals(id)
                 || MemberInventory.of(seen).pods().values().stream()
                         .anyMatch(pod -> Labels.VOTER.equals(pod.labels().get(Labels.ROLE))
                                 && id.equals(pod.annotations().getOrDefault(Annotations.CLUSTER_ID, id)));
     }
 
-    private static String recorded(Observed<?, ?> seen) {
+    private static String readRecord(Observed<?, ?> seen) {
         return BootstrapRecord.find(seen)
                 .map(map -> Ownership.meta(map.getMetadata()).annotations().get(HAS_CLIENTS))
                 .orElse("");

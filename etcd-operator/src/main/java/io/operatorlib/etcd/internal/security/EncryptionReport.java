@@ -56,9 +56,9 @@ public final class EncryptionReport {
     }
 
     /** The plan with the conditions and Events of clusters that have TLS or a user. */
-    public Plan<ClusterStatus> reported(Plan<ClusterStatus> before) {
+    public Plan<ClusterStatus> addTo(Plan<ClusterStatus> before) {
         var encrypted = encrypted().map(before::condition).orElse(before);
-        var plan = peersRestricted().map(peers -> warned(encrypted, peers)).orElse(encrypted);
+        var plan = peersRestricted().map(peers -> addWarning(encrypted, peers)).orElse(encrypted);
         if (seen.spec().tls() == null && seen.spec().userSecret() == null) {
             return plan;
         }
@@ -78,11 +78,11 @@ public final class EncryptionReport {
         }
         String missing = flaws(Effect.NAME_MISSING);
         if (!missing.isEmpty()) {
-            return warned(plan, Condition.of(SECRETS_VALID, false, "NameMissing", missing));
+            return addWarning(plan, Condition.of(SECRETS_VALID, false, "NameMissing", missing));
         }
         var end = expiry.filter(time -> time.isBefore(seen.now().plus(SOON)));
         if (end.isPresent()) {
-            String text = expiring(end.get());
+            String text = describeExpiry(end.get());
             return plan.condition(Condition.of(SECRETS_VALID, true, "CertificateExpires", text))
                     .warningEvent("CertificateExpires", text);
         }
@@ -163,7 +163,7 @@ public final class EncryptionReport {
                 "; ", ClusterTls.named(seen).known().orElse(NamedSecrets.NONE).messages(effect));
     }
 
-    private static Plan<ClusterStatus> warned(Plan<ClusterStatus> plan, Condition condition) {
+    private static Plan<ClusterStatus> addWarning(Plan<ClusterStatus> plan, Condition condition) {
         return condition.status() == Condition.Status.FALSE
                 ? plan.condition(condition).warningEvent(condition.reason(), condition.message())
                 : plan.condition(condition);
@@ -181,7 +181,7 @@ public final class EncryptionReport {
                         .filter(used -> used.peers() == TlsSpec.Clients.REQUIRED)
                         .isEmpty());
         if (plain) {
-            return unrestricted(
+            return reportUnrestricted(
                     "PlainTextAccepted",
                     "the peer port accepts plain text" + RISK
                             + (spec.tls() == null ? "Set spec.tls" : "This ends with the change of the members"));
@@ -191,7 +191,7 @@ public final class EncryptionReport {
                 .map(PodView::name)
                 .collect(Collectors.joining(", "));
         if (!open.isEmpty()) {
-            return unrestricted(
+            return reportUnrestricted(
                     "ClientCertificatesAccepted",
                     "the peer port of " + open + " accepts the certificates of applications" + RISK + repair());
         }
@@ -202,10 +202,10 @@ public final class EncryptionReport {
         return shared.isEmpty()
                 ? Optional.of(Condition.of(
                         PEERS_RESTRICTED, true, "MembersOnly", "only the certificates of members pass the peer port"))
-                : unrestricted("SharedCertificate", shared);
+                : reportUnrestricted("SharedCertificate", shared);
     }
 
-    private static Optional<Condition> unrestricted(String reason, String message) {
+    private static Optional<Condition> reportUnrestricted(String reason, String message) {
         return Optional.of(Condition.of(PEERS_RESTRICTED, false, reason, message));
     }
 
@@ -223,7 +223,7 @@ public final class EncryptionReport {
                 + seen.meta().name() + " --type=merge -p '{\"spec\":{\"tls\":" + settings + "}}'";
     }
 
-    private static String expiring(Instant end) {
+    private static String describeExpiry(Instant end) {
         return "a certificate or its CA expires at " + end.truncatedTo(ChronoUnit.SECONDS)
                 + " and has not been renewed: after that, members refuse new connections";
     }

@@ -38,11 +38,11 @@ public final class DeletionProtection {
                         ? new LostLabels(seen)
                                 .plan()
                                 .map(first -> first.finalizer(FINALIZER))
-                                .orElseGet(() -> orphaned(seen).release(FINALIZER))
-                        : guarded(seen, usual.reconcile(seen)));
+                                .orElseGet(() -> orphan(seen).release(FINALIZER))
+                        : guard(seen, usual.reconcile(seen)));
     }
 
-    private static Plan<ClusterStatus> orphaned(Observed<ClusterSpec, ClusterStatus> seen) {
+    private static Plan<ClusterStatus> orphan(Observed<ClusterSpec, ClusterStatus> seen) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var part : Part.all(seen)) {
             if (Ownership.isOwn(part.meta(), seen) && !part.meta().deleting()) {
@@ -59,7 +59,7 @@ public final class DeletionProtection {
                         + seen.meta().name());
     }
 
-    private static Plan<ClusterStatus> guarded(Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
+    private static Plan<ClusterStatus> guard(Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
         if (seen.deleting()) {
             return plan.release(FINALIZER);
         }

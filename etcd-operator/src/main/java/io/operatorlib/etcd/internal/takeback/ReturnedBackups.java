@@ -24,7 +24,7 @@ public final class ReturnedBackups {
                 .toList();
         var controller = backups;
         for (var selection : whole) {
-            controller = watching(controller, selection);
+            controller = watch(controller, selection);
         }
         return controller.reconcile(seen -> {
             var plan = usual.reconcile(seen);
@@ -41,7 +41,7 @@ public final class ReturnedBackups {
         });
     }
 
-    private static <S, T, K extends KubernetesObject, V> Controller<S, T> watching(
+    private static <S, T, K extends KubernetesObject, V> Controller<S, T> watch(
             Controller<S, T> controller, Selection<K, V> selection) {
         return controller.watches(selection, (Resource<S, T> backup, V object) -> {
             var meta = ((KubernetesObject) object).getMetadata();

@@ -77,7 +77,7 @@ public final class TakeBack {
     public static Controller<ClusterSpec, ClusterStatus> watchedBy(Controller<ClusterSpec, ClusterStatus> clusters) {
         var controller = clusters;
         for (var selection : clusters.owned()) {
-            controller = Part.CLASSES.contains(selection.seenAs()) ? watching(controller, selection) : controller;
+            controller = Part.CLASSES.contains(selection.seenAs()) ? watch(controller, selection) : controller;
         }
         return controller
                 .looksUp(V1ConfigMap.class, MissingObjects::findRecord)
@@ -86,7 +86,7 @@ public final class TakeBack {
                 .looksUp(V1Pod.class, MissingObjects::findPods);
     }
 
-    private static <K extends KubernetesObject, V> Controller<ClusterSpec, ClusterStatus> watching(
+    private static <K extends KubernetesObject, V> Controller<ClusterSpec, ClusterStatus> watch(
             Controller<ClusterSpec, ClusterStatus> controller, Selection<K, V> selection) {
         return controller.watches(selection, (V object) -> Part.clusterOf(object));
     }
@@ -113,7 +113,7 @@ public final class TakeBack {
     private Optional<Contribution> next(MemberInventory inventory) {
         var map = BootstrapRecord.find(seen);
         if (map.isPresent()) {
-            return strays.isEmpty() ? Optional.empty() : adopting(Adoption.ofOwn(seen, map.get()));
+            return strays.isEmpty() ? Optional.empty() : adopt(Adoption.ofOwn(seen, map.get()));
         }
         var found = EarlierCluster.among(strays);
         var member = Stream.<Object>concat(inventory.claims().values().stream(), inventory.pods().values().stream())
@@ -121,7 +121,7 @@ public final class TakeBack {
                 .findFirst();
         if (member.isPresent()) {
             String id = member.get().annotation(Annotations.CLUSTER_ID);
-            return adopting(Adoption.of(
+            return adopt(Adoption.of(
                     seen, withId(found, id).orElse(new EarlierCluster(id, Optional.empty(), List.of(member.get())))));
         }
         // after a deletion that orphans, the cache may still show this EtcdCluster: its objects are no earlier ones
@@ -130,7 +130,7 @@ public final class TakeBack {
                         .anyMatch(part -> part.clusterUid().equals(seen.meta().uid())))
                 .findFirst();
         if (own.isPresent()) {
-            return adopting(Adoption.of(seen, own.get()));
+            return adopt(Adoption.of(seen, own.get()));
         }
         var named = withId(found, annotation(TAKE_BACK));
         var earlier = found.stream()
@@ -146,12 +146,13 @@ public final class TakeBack {
             return anew();
         }
         if (earlier.isEmpty() && retired.isEmpty() && expected.isEmpty()) {
-            return adopting(Adoption.ofNewCluster(seen));
+            return adopt(Adoption.ofNewCluster(seen));
         }
         var choices = new Choices(seen, earlier, retired, expected);
         return named.filter(cluster -> cluster.obstacle(seen).isEmpty())
                 .flatMap(this::begin)
-                .or(() -> choices.evident().flatMap(cluster -> awaited(cluster).or(() -> begin(cluster))))
+                .or(() -> choices.evident()
+                        .flatMap(cluster -> awaitMissingParts(cluster).or(() -> begin(cluster))))
                 .or(() -> Optional.of(Contribution.blocked(Reason.EARLIER_DATA, choices.advice())));
     }
 
@@ -186,7 +187,7 @@ public final class TakeBack {
             plan = strays.contains(part) && part.isFree(seen) ? Disruption.deletePod(plan, pod) : plan;
         }
         return plan.steps().isEmpty()
-                ? adopting(Adoption.ofNewCluster(seen))
+                ? adopt(Adoption.ofNewCluster(seen))
                 : Optional.of(Contribution.waiting(
                         plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"));
     }
@@ -199,12 +200,12 @@ public final class TakeBack {
                 .map(part -> Plan.<ClusterStatus>withoutStatus().delete(part.named()))
                 .findFirst()
                 .orElseGet(Plan::withoutStatus);
-        return adopting(adoption)
+        return adopt(adoption)
                 .map(next -> Contribution.of(other.event("TakenBack", "took back " + cluster.describe()))
                         .and(next));
     }
 
-    private Optional<Contribution> adopting(Adoption adoption) {
+    private Optional<Contribution> adopt(Adoption adoption) {
         var plan = adoption.plan(strays);
         return plan.steps().isEmpty()
                 ? Optional.empty()
@@ -213,7 +214,7 @@ public final class TakeBack {
     }
 
     /** Without the wait, the operator would replace a member or a CA that is about to arrive. */
-    private Optional<Contribution> awaited(EarlierCluster cluster) {
+    private Optional<Contribution> awaitMissingParts(EarlierCluster cluster) {
         var missing =
                 new TreeSet<>(cluster.record().map(BootstrapRecord::formed).orElse(List.of()));
         cluster.withData().forEach(missing::remove);

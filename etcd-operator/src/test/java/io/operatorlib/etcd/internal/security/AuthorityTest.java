@@ -16,37 +16,37 @@ final class AuthorityTest {
     @Test
     void anAuthorityIsReplacedInThreePassesAndEachWaitsForMembersAndClients() {
         var first = Authority.create("db", NOW, "");
-        assertThat(first.advanced("db", NOW, true, false)).isEqualTo(first);
+        assertThat(first.advance("db", NOW, true, false)).isEqualTo(first);
 
-        var widened = first.advanced("db", DUE, true, false);
+        var widened = first.advance("db", DUE, true, false);
         assertThat(widened.signer()).isEqualTo(first.signer());
         assertThat(widened.trusted())
                 .startsWith(first.trusted())
                 .endsWith(widened.next().chain());
-        assertThat(widened.advanced("db", LATER, false, false))
+        assertThat(widened.advance("db", LATER, false, false))
                 .as("a member does not trust it")
                 .isEqualTo(widened);
-        assertThat(widened.advanced("db", DUE, true, false))
+        assertThat(widened.advance("db", DUE, true, false))
                 .as("clients had no time")
                 .isEqualTo(widened);
 
-        var signing = widened.advanced("db", LATER, true, false);
+        var signing = widened.advance("db", LATER, true, false);
         assertThat(signing.signer()).isEqualTo(widened.next());
         assertThat(signing.trusted()).isEqualTo(widened.trusted());
-        assertThat(signing.advanced("db", LATER, true, false))
+        assertThat(signing.advance("db", LATER, true, false))
                 .as("old certificates are in use")
                 .isEqualTo(signing);
 
-        var alone = signing.advanced("db", LATER, true, true);
+        var alone = signing.advance("db", LATER, true, true);
         assertThat(alone.trusted()).isEqualTo(signing.signer().chain());
-        assertThat(alone.advanced("db", LATER, true, false)).isEqualTo(alone);
+        assertThat(alone.advance("db", LATER, true, false)).isEqualTo(alone);
     }
 
     @Test
     void theAuthoritiesOfTheLongestNameDifferInTheirNames() {
         String name = "n".repeat(EtcdCluster.LONGEST_NAME);
         var first = Authority.create(name, NOW.plusNanos(123_456_789), "");
-        var next = first.advanced(name, DUE, true, false).next();
+        var next = first.advance(name, DUE, true, false).next();
 
         assertThat(first.signer().toString().split(" until ", -1)[0])
                 .isNotEqualTo(next.toString().split(" until ", -1)[0]);
@@ -61,7 +61,7 @@ final class AuthorityTest {
         var next = Authority.create("db", NOW, lost);
         assertThat(next.canSign()).isFalse();
         assertThat(next.trusted()).startsWith(lost);
-        assertThat(next.advanced("db", NOW, false, false).canSign()).isFalse();
-        assertThat(next.advanced("db", NOW, true, false).canSign()).isTrue();
+        assertThat(next.advance("db", NOW, false, false).canSign()).isFalse();
+        assertThat(next.advance("db", NOW, true, false).canSign()).isTrue();
     }
 }

@@ -73,7 +73,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
 
     @Override
     final int run(Kubectl kubectl, Doc cluster) {
-        var restores = new ArrayList<>(Resources.naming(kubectl, Resources.RESTORES, cluster));
+        var restores = new ArrayList<>(Resources.listFor(kubectl, Resources.RESTORES, cluster));
         restores.removeIf(any -> hasEnded(any)
                 && any.time("metadata.creationTimestamp").isBefore(cluster.time("metadata.creationTimestamp")));
         Collections.reverse(restores);

@@ -88,8 +88,8 @@ final class ReportCommand extends ClusterCommand {
     private List<Doc> collectObjects(Kubectl kubectl, Doc cluster) {
         String own = "--selector=etcd_cluster=" + cluster.name();
         collect("etcdcluster", () -> List.of(cluster));
-        collect("etcdrestores", () -> Resources.naming(kubectl, Resources.RESTORES, cluster));
-        var backups = collect("etcdbackups", () -> Resources.naming(kubectl, Resources.BACKUPS, cluster)).stream()
+        collect("etcdrestores", () -> Resources.listFor(kubectl, Resources.RESTORES, cluster));
+        var backups = collect("etcdbackups", () -> Resources.listFor(kubectl, Resources.BACKUPS, cluster)).stream()
                 .map(Doc::name)
                 .toList();
         for (String resource : List.of("persistentvolumeclaims", "services", "poddisruptionbudgets", "configmaps")) {

@@ -56,7 +56,7 @@ final class Resources {
     }
 
     /** The EtcdBackups or EtcdRestores of a cluster, the oldest first. */
-    static List<Doc> naming(Kubectl kubectl, String resource, Doc cluster) {
+    static List<Doc> listFor(Kubectl kubectl, String resource, Doc cluster) {
         return kubectl.list(resource).stream()
                 .filter(any -> any.is("spec.cluster", cluster.name()))
                 .toList();

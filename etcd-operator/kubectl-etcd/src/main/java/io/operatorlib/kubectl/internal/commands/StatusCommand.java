@@ -79,7 +79,7 @@ final class StatusCommand extends ClusterCommand {
     /** Until a restore replaces the data, the cluster's own status does not tell of it. */
     private static List<String> describeRestores(Kubectl kubectl, Doc cluster) {
         try {
-            return Resources.naming(kubectl, Resources.RESTORES, cluster).stream()
+            return Resources.listFor(kubectl, Resources.RESTORES, cluster).stream()
                     .filter(any -> !any.has("status.restored") && !ReplaceDataCommand.hasEnded(any))
                     .map(any -> "the EtcdRestore " + any.name() + " is about to replace all data ("
                             + Text.or(any.condition("Ready").text("reason"), "Pending") + ")")
@@ -92,7 +92,7 @@ final class StatusCommand extends ClusterCommand {
 
     private static Doc findBackup(Kubectl kubectl, Doc cluster, List<String> warnings) {
         try {
-            var backups = Resources.naming(kubectl, Resources.BACKUPS, cluster);
+            var backups = Resources.listFor(kubectl, Resources.BACKUPS, cluster);
             backups.stream()
                     .filter(any -> any.is("status.phase", "Failing"))
                     .forEach(any -> warnings.add(

@@ -39,7 +39,7 @@ record Store(List<Doc> backups) {
 
     /** @param chosen the name of an EtcdBackup; empty for all */
     static List<Store> find(Kubectl kubectl, Doc cluster, String chosen) {
-        var all = Resources.naming(kubectl, Resources.BACKUPS, cluster);
+        var all = Resources.listFor(kubectl, Resources.BACKUPS, cluster);
         if (all.isEmpty()) {
             throw new Failure("no EtcdBackup names the cluster " + cluster.name()
                     + ", so no store is known: create one with spec.store or spec.volume");

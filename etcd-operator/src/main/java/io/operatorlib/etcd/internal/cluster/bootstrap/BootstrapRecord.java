@@ -150,7 +150,7 @@ public record BootstrapRecord(
                 Long.parseUnsignedLong(text(data, "clusterId"), 16),
                 names(text(data, "seeds")),
                 MemberTemplate.parse(text(data, "template")),
-                parsed(annotations.get(ARMED)),
+                parseMap(annotations.get(ARMED)),
                 names(annotations.getOrDefault(FORMED, "")),
                 annotations.containsKey(WIPING),
                 annotations.containsKey(HIBERNATING),
@@ -165,7 +165,7 @@ public record BootstrapRecord(
 
     private static Map<String, String> data(V1ConfigMap map) {
         return annotations(map).containsKey(RESTORED_DATA)
-                ? parsed(annotations(map).get(RESTORED_DATA))
+                ? parseMap(annotations(map).get(RESTORED_DATA))
                 : Objects.requireNonNull(map.getData(), "the ConfigMap of the bootstrap record has no data");
     }
 
@@ -288,7 +288,7 @@ public record BootstrapRecord(
         return !formed.isEmpty();
     }
 
-    private static Map<String, String> parsed(@Nullable String json) {
+    private static Map<String, String> parseMap(@Nullable String json) {
         return json == null ? Map.of() : GSON.fromJson(json, new TypeToken<TreeMap<String, String>>() {}.getType());
     }
 

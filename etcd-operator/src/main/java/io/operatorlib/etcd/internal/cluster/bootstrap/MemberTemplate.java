@@ -98,19 +98,19 @@ public record MemberTemplate(
     }
 
     private JsonObject tree() {
-        return (JsonObject) pruned(GSON.toJsonTree(this));
+        return (JsonObject) prune(GSON.toJsonTree(this));
     }
 
     /** The names of the fields in which the desired template would make other members than this one. */
     public Set<String> differingFields(MemberTemplate desired) {
-        return equals(desired) ? Set.of() : differing(tree(), desired.tree(), desired);
+        return equals(desired) ? Set.of() : findDifferingFields(tree(), desired.tree(), desired);
     }
 
     /** The fields in which the desired template would make other members than this one, with both values. */
     public List<String> differences(MemberTemplate desired) {
         var here = tree();
         var there = desired.tree();
-        return differing(here, there, desired).stream()
+        return findDifferingFields(here, there, desired).stream()
                 .map(name -> name.equals("tls")
                         ? MemberTls.difference(tls, desired.tls)
                         : (name.equals("flags") ? "spec.options." : "spec.") + name + " (members have "
@@ -118,7 +118,7 @@ public record MemberTemplate(
                 .toList();
     }
 
-    private Set<String> differing(JsonObject here, JsonObject there, MemberTemplate desired) {
+    private Set<String> findDifferingFields(JsonObject here, JsonObject there, MemberTemplate desired) {
         var names = new TreeSet<>(here.keySet());
         names.addAll(there.keySet());
         if (imageName().equals(desired.imageName())) {
@@ -152,7 +152,7 @@ public record MemberTemplate(
         var changed = tree.has("options") ? tree.getAsJsonObject("options") : new JsonObject();
         changed.addProperty("quotaBackendBytes", other.options == null ? null : other.options.quotaBackendBytes());
         tree.add("options", changed);
-        return parse(GSON.toJson(pruned(tree)));
+        return parse(GSON.toJson(prune(tree)));
     }
 
     /** The size of the database at which etcd refuses writes. There is none if the setting is negative. */
@@ -213,13 +213,13 @@ public record MemberTemplate(
     }
 
     /** Without nulls and empty collections, which mean the same as absent fields. */
-    private static JsonElement pruned(JsonElement json) {
+    private static JsonElement prune(JsonElement json) {
         if (!json.isJsonObject()) {
             return json;
         }
         var kept = new JsonObject();
         for (var entry : json.getAsJsonObject().entrySet()) {
-            var value = pruned(entry.getValue());
+            var value = prune(entry.getValue());
             boolean empty = value.isJsonNull()
                     || (value.isJsonArray() && value.getAsJsonArray().isEmpty())
                     || (value.isJsonObject() && value.getAsJsonObject().isEmpty());
@@ -274,7 +274,7 @@ public record MemberTemplate(
     }
 
     private JsonElement podTree() {
-        return pruned(GSON.toJsonTree(podSettings().withoutMetadata()));
+        return prune(GSON.toJsonTree(podSettings().withoutMetadata()));
     }
 
     public Scheduling schedule() {

@@ -44,7 +44,7 @@ public final class EtcdChannels implements AutoCloseable {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.resetConnectBackoff();
         }
-        return member.credentials().user().isEmpty() ? channel : tokens.authenticated(channel, member);
+        return member.credentials().user().isEmpty() ? channel : tokens.addToken(channel, member);
     }
 
     /**

@@ -64,7 +64,7 @@ final class UserTokens {
     }
 
     /** The channel, on which each call has the token of the member's user. */
-    Channel authenticated(Channel channel, Target member) {
+    Channel addToken(Channel channel, Target member) {
         return ClientInterceptors.intercept(channel, new ClientInterceptor() {
             @Override
             public <Q, A> ClientCall<Q, A> interceptCall(
@@ -135,10 +135,11 @@ final class UserTokens {
                                         ByteString.copyFromUtf8(user.first().password()))
                                 .build()));
             }
-            Futures.addCallback(running == null ? answer : running, applying(user, executor, call), executor);
+            Futures.addCallback(running == null ? answer : running, createCallback(user, executor, call), executor);
         }
 
-        private FutureCallback<AuthenticateResponse> applying(Logins user, Executor executor, MetadataApplier call) {
+        private FutureCallback<AuthenticateResponse> createCallback(
+                Logins user, Executor executor, MetadataApplier call) {
             return new FutureCallback<>() {
                 @Override
                 public void onSuccess(@Nullable AuthenticateResponse response) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record LostMembers(MemberInventory inventory, BootstrapRecord record, Membership membership) {
     /** The same members, with these as lost ones. */
-    public List<Member> marked(List<Member> members) {
+    public List<Member> markLost(List<Member> members) {
         return members.stream()
                 .map(member -> isLost(member, members)
                         ? new Member(

@@ -184,8 +184,8 @@ public record MemberInventory(
         for (String name : all) {
             var entry = listed.get(name);
             var state = entry == null
-                    ? unlisted(name, listed.keySet(), template)
-                    : listed(name, entry, listed.keySet(), template);
+                    ? classifyUnlisted(name, listed.keySet(), template)
+                    : classifyListed(name, entry, listed.keySet(), template);
             if (state != null) {
                 long id = entry == null ? 0 : entry.id();
                 members.add(new Member(name, id, state, entry != null && membership.leader() == id));
@@ -245,7 +245,8 @@ public record MemberInventory(
         return pod == null ? Instant.EPOCH : pod.madeAt();
     }
 
-    private MemberState listed(String name, Membership.Member entry, Set<String> listed, MemberTemplate template) {
+    private MemberState classifyListed(
+            String name, Membership.Member entry, Set<String> listed, MemberTemplate template) {
         if (!name.startsWith(cluster.name() + "-") || name.contains("/")) {
             return entry.learner() ? LEARNER_FOREIGN : VOTER_FOREIGN;
         }
@@ -296,7 +297,7 @@ public record MemberInventory(
                 .isPresent();
     }
 
-    private @Nullable MemberState unlisted(String name, Set<String> listed, MemberTemplate template) {
+    private @Nullable MemberState classifyUnlisted(String name, Set<String> listed, MemberTemplate template) {
         var pod = pods.get(name);
         if (pod == null) {
             return keptOnVolume(name) || lostVolume(name) ? UNLISTED_VOLUME : null;

@@ -42,14 +42,14 @@ public final class MemberSecrets {
                 .isEmpty()) {
             return RETRY;
         }
-        return NamedSecrets.areNamed(seen.spec()) || !mounted(seen).isEmpty() ? CHANGED : NOTHING_TO_READ;
+        return NamedSecrets.areNamed(seen.spec()) || !listMounted(seen).isEmpty() ? CHANGED : NOTHING_TO_READ;
     }
 
     /** Reads the Secrets that the spec names, and those that members still use. */
     public static NamedSecrets read(
             Observed<ClusterSpec, ClusterStatus> seen, Function<String, Optional<V1Secret>> secrets) {
         try {
-            return NamedSecrets.read(seen, former(seen), mounted(seen), secrets);
+            return NamedSecrets.read(seen, former(seen), listMounted(seen), secrets);
         } catch (RuntimeException e) {
             var state = seen.externalState(NamedSecrets.class);
             var last = state.known().orElse(NamedSecrets.NONE);
@@ -61,7 +61,7 @@ public final class MemberSecrets {
         }
     }
 
-    private static List<TlsSpec.Secrets> mounted(Observed<ClusterSpec, ?> seen) {
+    private static List<TlsSpec.Secrets> listMounted(Observed<ClusterSpec, ?> seen) {
         return seen.owned(PodView.class).stream()
                 .flatMap(pod -> pod.template().map(MemberTemplate::tls).map(MemberTls::secrets).stream())
                 .toList();
@@ -69,14 +69,14 @@ public final class MemberSecrets {
 
     /** The Secrets that members use and the spec does not name; null if there are none. */
     private static TlsSpec.@Nullable Secrets former(Observed<ClusterSpec, ?> seen) {
-        var used = required(seen.owned(PodView.class)).map(MemberTls::secrets);
+        var used = findRequiredTls(seen.owned(PodView.class)).map(MemberTls::secrets);
         var tls = seen.spec().tls();
         return used.filter(secrets -> tls == null || !secrets.hasMembersOf(tls.secrets()))
                 .orElse(null);
     }
 
     /** The encryption of members that refuse plain text; empty if there are none. */
-    private static Optional<MemberTls> required(Collection<PodView> pods) {
+    private static Optional<MemberTls> findRequiredTls(Collection<PodView> pods) {
         return pods.stream()
                 .flatMap(pod -> pod.template().filter(MemberTemplate::encryptsClients).stream())
                 .flatMap(template -> Optional.ofNullable(template.tls()).stream())
@@ -86,7 +86,7 @@ public final class MemberSecrets {
     /** With which the operator asks these members. */
     static Credentials credentials(Observed<ClusterSpec, ?> seen, Collection<PodView> members) {
         var tls = seen.spec().tls();
-        String source = required(members)
+        String source = findRequiredTls(members)
                 .map(used -> TlsCopies.sourceOf(used.secrets()))
                 .orElseGet(() -> TlsCopies.sourceOf(tls == null ? null : tls.secrets()));
         return ClusterTls.credentials(seen, source);

@@ -51,7 +51,7 @@ public final class MemberNames {
     }
 
     /** A text in which an asterisk replaces the random part of members' names, so that each attempt gives the same text. */
-    public static String masked(String cluster, String text) {
+    public static String mask(String cluster, String text) {
         return text.replaceAll(
                 "\\b" + Pattern.quote(cluster) + "-[" + ALPHABET + "]{" + LENGTH + "}\\b",
                 Matcher.quoteReplacement(cluster + "-*"));

@@ -32,7 +32,7 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
     }
 
     /** A member that moves to a storage of limited size. */
-    private Optional<MemberTemplate> moving(RolloutTarget target) {
+    private Optional<MemberTemplate> findMovingMember(RolloutTarget target) {
         return target.isActive()
                         && StorageSizes.capacity(target.template().storage()).isPresent()
                 ? templates.stream()
@@ -44,7 +44,8 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
     /** Tells whether the move has to wait for the size of the database. */
     public boolean isUnknown(RolloutTarget target) {
         return databaseBytes.isEmpty()
-                && (moving(target).isPresent() || findHigherQuota(target).isPresent());
+                && (findMovingMember(target).isPresent()
+                        || findHigherQuota(target).isPresent());
     }
 
     /** A member whose quota would be lowered. */
@@ -56,7 +57,7 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
     }
 
     /** The target, or a refusal if its storage or its quota is too small. */
-    public RolloutTarget checked(RolloutTarget target) {
+    public RolloutTarget check(RolloutTarget target) {
         long quota = target.template().quota();
         return findHigherQuota(target)
                 .filter(any -> databaseBytes.orElse(0) >= quota)
@@ -69,7 +70,7 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
     }
 
     private RolloutTarget checkStorage(RolloutTarget target) {
-        var present = moving(target);
+        var present = findMovingMember(target);
         if (present.isEmpty() || databaseBytes.isEmpty()) {
             return target;
         }

@@ -40,7 +40,7 @@ record TlsTransition(@Nullable MemberTls declared, Collection<MemberTemplate> te
         }
         var next = Objects.requireNonNull(declared);
         if (!peerUrls.isEmpty() && peerUrls.stream().noneMatch(Addresses::isEncrypted)) {
-            return changing(target, next, Optional.empty()); // members do not use their certificates yet
+            return changeTls(target, next, Optional.empty()); // members do not use their certificates yet
         }
         var both = next.withCertificatesOf(former.get());
         if (!next.overlaps()) {
@@ -65,7 +65,7 @@ record TlsTransition(@Nullable MemberTls declared, Collection<MemberTemplate> te
         }
         return Optional.ofNullable(declared)
                 .or(() -> used().findFirst())
-                .map(tls -> changing(target, tls, Optional.of(declared == null ? PeerUrls.PLAIN : PeerUrls.ENCRYPTED)))
+                .map(tls -> changeTls(target, tls, Optional.of(declared == null ? PeerUrls.PLAIN : PeerUrls.ENCRYPTED)))
                 .orElse(target);
     }
 
@@ -78,7 +78,7 @@ record TlsTransition(@Nullable MemberTls declared, Collection<MemberTemplate> te
      *
      * @param urls the peer URLs that follow
      */
-    private RolloutTarget changing(RolloutTarget target, MemberTls tls, Optional<PeerUrls> urls) {
+    private RolloutTarget changeTls(RolloutTarget target, MemberTls tls, Optional<PeerUrls> urls) {
         boolean ready = !peerUrls.isEmpty() && templates.stream().allMatch(template -> listensForBoth(template.tls()));
         return retarget(target, tls.changing(), urls.filter(any -> ready));
     }

@@ -67,15 +67,15 @@ public record PodSettings(
         }
         var own = pod == null ? NONE : pod;
         var merged = new PodSettings(
-                merged(old.get("labels"), own.labels()),
-                merged(old.get("annotations"), own.annotations()),
+                mergeEntries(old.get("labels"), own.labels()),
+                mergeEntries(old.get("annotations"), own.annotations()),
                 own.imagePullSecrets(),
                 own.ids(),
                 own.template());
         return merged.equals(NONE) ? null : merged;
     }
 
-    private static Map<String, String> merged(@Nullable Object old, Map<String, String> own) {
+    private static Map<String, String> mergeEntries(@Nullable Object old, Map<String, String> own) {
         var merged = new TreeMap<String, String>();
         if (old instanceof Map<?, ?> texts) {
             texts.forEach((key, value) -> merged.put(String.valueOf(key), String.valueOf(value)));

@@ -55,9 +55,9 @@ public final class Bootstrap {
         }
         var record = view.record();
         if (record.wiping()) {
-            return bootstrap.wiping(view.map(), record);
+            return bootstrap.continueWipe(view.map(), record);
         }
-        return record.isArmed() ? bootstrap.armed(view.map(), record) : bootstrap.unarmed(view.map(), record);
+        return record.isArmed() ? bootstrap.awaitSeeds(view.map(), record) : bootstrap.prepareSeeds(view.map(), record);
     }
 
     /** Why an edit cannot reach seed members that are stuck; empty if it can, or if there is none. */
@@ -126,7 +126,7 @@ public final class Bootstrap {
     }
 
     /** The record exists, and is not armed: the seed members' pods still have their scheduling gates. */
-    private Contribution unarmed(V1ConfigMap map, BootstrapRecord record) {
+    private Contribution prepareSeeds(V1ConfigMap map, BootstrapRecord record) {
         boolean opened = inventory.pods().values().stream()
                 .anyMatch(pod -> record.seeds().contains(pod.name()) && !pod.gated());
         if (!opened && specChanged(record)) {
@@ -150,7 +150,7 @@ public final class Bootstrap {
     }
 
     /** The record is armed, and etcd has never answered a quorum read. */
-    private Contribution armed(V1ConfigMap map, BootstrapRecord record) {
+    private Contribution awaitSeeds(V1ConfigMap map, BootstrapRecord record) {
         if (specChanged(record) && neverFormed(record)) {
             return wipe(map);
         }
@@ -165,7 +165,7 @@ public final class Bootstrap {
     }
 
     /** The bootstrap is being undone: its pods are deleted, then its volumes, then the record. */
-    private Contribution wiping(V1ConfigMap map, BootstrapRecord record) {
+    private Contribution continueWipe(V1ConfigMap map, BootstrapRecord record) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         if (mayHaveRun(record) >= Quorum.of(record.seeds().size())) {
             return Contribution.waiting(
@@ -200,8 +200,8 @@ public final class Bootstrap {
     }
 
     private boolean specChanged(BootstrapRecord record) {
-        boolean stuck =
-                !view.describeTrouble().isEmpty() || Refusals.lasting(seen).isPresent();
+        boolean stuck = !view.describeTrouble().isEmpty()
+                || Refusals.describeLasting(seen).isPresent();
         return !record.template().differences(MemberTemplate.of(seen)).isEmpty()
                 || !view.initialData().matches(record.restore(), seen.spec())
                 || (stuck && view.size() < record.seeds().size());

@@ -56,11 +56,11 @@ public final class ClusterResources {
         return seen.owned(V1PodDisruptionBudget.class, seen.meta().name())
                 .filter(budget -> budget.getSpec() != null
                         && new IntOrString(pods).equals(budget.getSpec().getMinAvailable()))
-                .filter(budget -> disrupted(budget).stream().noneMatch(inventory::stays))
+                .filter(budget -> listDisruptedPods(budget).stream().noneMatch(inventory::stays))
                 .isPresent();
     }
 
-    private static Set<String> disrupted(V1PodDisruptionBudget budget) {
+    private static Set<String> listDisruptedPods(V1PodDisruptionBudget budget) {
         var status = budget.getStatus();
         return status == null || status.getDisruptedPods() == null
                 ? Set.of()

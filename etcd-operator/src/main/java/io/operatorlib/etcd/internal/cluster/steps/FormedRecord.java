@@ -39,7 +39,7 @@ final class FormedRecord {
     }
 
     Plan<ClusterStatus> plan() {
-        var plan = version(voters(Plan.withoutStatus()), view.target());
+        var plan = recordVersion(recordVoters(Plan.withoutStatus()), view.target());
         plan = new RefusedEdits(seen, record).release(plan, map);
         return labelPods(
                 record.hibernating()
@@ -55,7 +55,7 @@ final class FormedRecord {
             if (pod != null && !pod.terminating()) {
                 String role =
                         member.state().voter() && !view.corrupt().isOutvoted(member.name()) ? view.voterRole() : null;
-                var joined = joined(member, pod);
+                var joined = buildJoinAnnotations(member, pod);
                 plan = pod.annotations().entrySet().containsAll(joined.entrySet())
                         ? plan.label(pod.named(), Labels.ROLE, role)
                         : plan.patch(
@@ -73,7 +73,7 @@ final class FormedRecord {
     }
 
     /** The annotations that keep a voting member from joining a second time; none before it has joined. */
-    private Map<String, String> joined(Member member, PodView pod) {
+    private Map<String, String> buildJoinAnnotations(Member member, PodView pod) {
         boolean started = membership
                 .member(member.id())
                 .filter(entry -> entry.started() && !entry.learner())
@@ -88,7 +88,7 @@ final class FormedRecord {
      * Records the names of the voting members. They prove that the cluster has formed, and tell how many members a quorum
      * needs.
      */
-    private Plan<ClusterStatus> voters(Plan<ClusterStatus> before) {
+    private Plan<ClusterStatus> recordVoters(Plan<ClusterStatus> before) {
         var plan = before;
         var voters = membership.voters().stream()
                 .map(voter -> Addresses.memberName(seen.meta(), voter.peerUrl()))
@@ -113,7 +113,7 @@ final class FormedRecord {
     }
 
     /** Records the cluster version. It decides which releases can join, also while etcd does not answer. */
-    private Plan<ClusterStatus> version(Plan<ClusterStatus> plan, RolloutTarget target) {
+    private Plan<ClusterStatus> recordVersion(Plan<ClusterStatus> plan, RolloutTarget target) {
         var minor = seen.externalState(ClusterVersion.class).known().map(ClusterVersion::minor);
         if (minor.isEmpty() || minor.equals(record.rollouts().minor())) {
             return plan;

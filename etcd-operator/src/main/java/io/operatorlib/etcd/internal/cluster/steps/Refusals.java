@@ -34,11 +34,11 @@ public final class Refusals {
         boolean ofPod = view.seen().lastOutcome() instanceof Outcome.Failed failed
                 && failed.cause() == Outcome.Cause.INVALID
                 && view.inventory().pods().keySet().stream().anyMatch(pod -> failed.concerns("Pod", pod));
-        return ofPod || isOfDryRun(view.seen()) ? lasting(view.seen()) : Optional.empty();
+        return ofPod || isOfDryRun(view.seen()) ? describeLasting(view.seen()) : Optional.empty();
     }
 
     /** The refusal of the last plan, with what to do; empty if there was none, or if it may pass. */
-    public static Optional<String> lasting(Observed<?, ?> seen) {
+    public static Optional<String> describeLasting(Observed<?, ?> seen) {
         if (!(seen.lastOutcome() instanceof Outcome.Failed failed)) {
             return Optional.empty();
         }
@@ -49,7 +49,7 @@ public final class Refusals {
         if (!lasts) {
             return Optional.empty();
         }
-        String text = MemberNames.masked(seen.meta().name(), failed.step() + ": " + failed.message());
+        String text = MemberNames.mask(seen.meta().name(), failed.step() + ": " + failed.message());
         boolean byPolicy = failed.creates("Pod") && failed.cause() == Outcome.Cause.FORBIDDEN;
         return Optional.of("the API server refuses " + text
                 + (byPolicy

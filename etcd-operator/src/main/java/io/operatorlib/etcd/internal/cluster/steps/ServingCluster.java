@@ -96,7 +96,7 @@ public final class ServingCluster {
     /** What is done in any case: the disruption budget, the headless Service, the bootstrap record, and labels. */
     private Contribution upkeep() {
         var plan = spreading
-                .recorded(Plan.<ClusterStatus>withoutStatus()
+                .recordEnd(Plan.<ClusterStatus>withoutStatus()
                         .apply(ClusterResources.peers(view.seen()))
                         .and(new FormedRecord(view).plan()))
                 // no event tells that a pod has waited too long for a node, or for its end
@@ -233,7 +233,7 @@ public final class ServingCluster {
         var voters = view.voters().stream().map(Member::name).toList();
         return Contribution.of(
                 view.describeErrors().isEmpty()
-                        ? spreading.begun(
+                        ? spreading.beginIfDue(
                                 ended,
                                 new Placement(
                                         view.inventory(),

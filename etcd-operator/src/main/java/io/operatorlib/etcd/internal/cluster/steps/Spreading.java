@@ -121,7 +121,7 @@ final class Spreading {
     }
 
     /** Records the end of an attempt. */
-    Plan<ClusterStatus> recorded(Plan<ClusterStatus> plan) {
+    Plan<ClusterStatus> recordEnd(Plan<ClusterStatus> plan) {
         if (active.isPresent()) {
             return plan.and(view.requeueAt(deadline(active.get())));
         }
@@ -140,7 +140,7 @@ final class Spreading {
     }
 
     /** Begins an attempt if one is due. The cluster has nothing else to do. */
-    Plan<ClusterStatus> begun(Plan<ClusterStatus> plan, Placement placement) {
+    Plan<ClusterStatus> beginIfDue(Plan<ClusterStatus> plan, Placement placement) {
         if (size == 0 || last.filter(attempt -> attempt.leaving() != null).isPresent()) {
             return plan;
         }

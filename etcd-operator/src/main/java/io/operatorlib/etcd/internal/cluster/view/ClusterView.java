@@ -92,10 +92,10 @@ public final class ClusterView {
         }
         var fit = new StorageFit(templates.ofServingVoters(membership()), extensions.databaseBytes());
         var unchecked = templates.target(membership());
-        var target = fit.checked(unchecked);
+        var target = fit.check(unchecked);
         var members = requested()
-                .marked(new LostMembers(inventory, record(), membership())
-                        .marked(inventory.members(membership(), target.template())))
+                .markLost(new LostMembers(inventory, record(), membership())
+                        .markLost(inventory.members(membership(), target.template())))
                 .stream()
                 .filter(member -> !hangs(member))
                 .toList();

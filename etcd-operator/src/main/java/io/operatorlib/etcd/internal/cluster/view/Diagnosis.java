@@ -51,14 +51,14 @@ public record Diagnosis(Cause cause, String message) {
     /** Empty if the member serves, or is only starting or stopping. */
     public static Optional<Diagnosis> of(ClusterView view, String member) {
         if (view.corrupt().names().contains(member)) {
-            return found(
+            return diagnose(
                     Cause.CORRUPT,
                     "its data differs from that of " + (view.corrupt().majority() ? "the majority" : "other members"));
         }
         var pod = view.inventory().pods().get(member);
         if (pod == null || pod.ended()) {
             return isRecorded(view, member) && !view.inventory().keptOnVolume(member)
-                    ? found(Cause.DATA_LOST, "its pod is gone, and no volume has its data")
+                    ? diagnose(Cause.DATA_LOST, "its pod is gone, and no volume has its data")
                     : Optional.ofNullable(pod).flatMap(ended -> ofPod(view, ended));
         }
         return ofNode(view, pod).or(() -> ofPod(view, pod)).or(() -> ofSilence(view, pod));
@@ -73,11 +73,11 @@ public record Diagnosis(Cause cause, String message) {
     private static Optional<Diagnosis> ofNode(ClusterView view, PodView pod) {
         String node = pod.health().node();
         if (pod.health().nodeAway()) {
-            return found(
+            return diagnose(
                     Cause.NODE_UNREACHABLE, "its node " + node + " does not answer" + describeReplacement(view, pod));
         }
         if (pod.terminating() && pod.health().evicted()) {
-            return found(Cause.NODE_DRAINED, "its pod is being evicted from the node " + node);
+            return diagnose(Cause.NODE_DRAINED, "its pod is being evicted from the node " + node);
         }
         if (pod.health().unschedulableSince() == null) {
             return Optional.empty();
@@ -85,8 +85,8 @@ public record Diagnosis(Cause cause, String message) {
         String refusal = pod.trouble().orElse("no node takes its pod");
         String cordoned = findCordoned(view, pod);
         return cordoned.isEmpty()
-                ? found(Cause.UNSCHEDULABLE, refusal + describeReplacement(view, pod))
-                : found(
+                ? diagnose(Cause.UNSCHEDULABLE, refusal + describeReplacement(view, pod))
+                : diagnose(
                         Cause.NODE_DRAINED,
                         "its pod waits for a node that is cordoned: after the drain, run kubectl uncordon " + cordoned
                                 + describeReplacement(view, pod));
@@ -122,7 +122,7 @@ public record Diagnosis(Cause cause, String message) {
 
     private static Optional<Diagnosis> ofPod(ClusterView view, PodView pod) {
         return pod.health().unreadySinceDataLoss()
-                ? found(Cause.DATA_LOST, "its data directory has lost its content")
+                ? diagnose(Cause.DATA_LOST, "its data directory has lost its content")
                 : pod.findObstacle(view.now())
                         .map(why -> new Diagnosis(pod.health().lacksImage() ? Cause.IMAGE : Cause.POD_FAILS, why));
     }
@@ -136,7 +136,7 @@ public record Diagnosis(Cause cause, String message) {
                 || view.requested().stalled().equals(Optional.of(pod.name()))) {
             return Optional.empty();
         }
-        return found(
+        return diagnose(
                 Cause.UNREACHABLE,
                 pod.ready()
                         ? "its pod is ready, but does not answer the operator. Its node "
@@ -159,7 +159,7 @@ public record Diagnosis(Cause cause, String message) {
                 && !pod.isUnreadyFor(PodStart.PATIENCE, view.now());
     }
 
-    private static Optional<Diagnosis> found(Cause cause, String message) {
+    private static Optional<Diagnosis> diagnose(Cause cause, String message) {
         return Optional.of(new Diagnosis(cause, message));
     }
 }

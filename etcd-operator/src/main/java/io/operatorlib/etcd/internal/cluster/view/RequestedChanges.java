@@ -19,7 +19,7 @@ public record RequestedChanges(
     private static final int ENOUGH_VOTERS = 3;
 
     /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
-    List<Member> marked(List<Member> members) {
+    List<Member> markLost(List<Member> members) {
         boolean removable = !busy
                 && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
         return members.stream()

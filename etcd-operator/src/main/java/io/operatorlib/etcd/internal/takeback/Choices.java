@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.takeback;
 
 import io.operatorlib.Observed;
+import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.ArrayList;
@@ -19,6 +20,12 @@ record Choices(
         List<EarlierCluster> earlier,
         List<String> retired,
         String expected) {
+    /** On an EtcdCluster, by a user: the ID of the etcd cluster to continue. */
+    static final String TAKE_BACK = EtcdCluster.GROUP + "/take-back";
+
+    /** On an EtcdCluster, by a user. The value is its own UID, so the decision does not pass to a copy. */
+    static final String START_ANEW = EtcdCluster.GROUP + "/start-anew";
+
     /** Keeps the commands within the 1,024 characters of an Event. */
     private static final int MOST_RETIRED = 5;
 
@@ -62,7 +69,7 @@ record Choices(
                 .forEach(cluster -> advice.append(". To take back ")
                         .append(cluster.id())
                         .append(", run: ")
-                        .append(annotate(TakeBack.TAKE_BACK, cluster.id())));
+                        .append(annotate(TAKE_BACK, cluster.id())));
         onlyAsCopy()
                 .ifPresent(claim -> advice.append(". To start with a copy of the data on ")
                         .append(claim)
@@ -74,7 +81,7 @@ record Choices(
                         seen.spec().restoreFrom() == null ? ". To start empty" : ". To start from spec.restoreFrom")
                 .append(pods ? ", which deletes the earlier pods and no volume" : ", which deletes no volume")
                 .append(", run: ")
-                .append(annotate(TakeBack.START_ANEW, seen.meta().uid()))
+                .append(annotate(START_ANEW, seen.meta().uid()))
                 .toString();
     }
 
@@ -104,7 +111,7 @@ record Choices(
                 ? ""
                 : ",\"store\":null,\"snapshot\":null,\"cluster\":null,\"optional\":null"
                         + (source.to() == null ? "" : ",\"to\":null");
-        return kubectl("patch") + " --type=merge -p '{\"metadata\":{\"annotations\":{\"" + TakeBack.START_ANEW + "\":\""
+        return kubectl("patch") + " --type=merge -p '{\"metadata\":{\"annotations\":{\"" + START_ANEW + "\":\""
                 + seen.meta().uid() + "\"}},\"spec\":{\"restoreFrom\":{\"volume\":{\"claimName\":\"" + claim
                 + "\"},\"file\":\"data/member/snap/db\"" + others + "}}}'";
     }

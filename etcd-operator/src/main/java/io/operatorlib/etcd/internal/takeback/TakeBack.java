@@ -10,7 +10,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Selection;
-import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -49,12 +48,6 @@ import java.util.stream.Stream;
  * only members that report the recorded cluster ID count as serving.
  */
 public final class TakeBack {
-    /** On an EtcdCluster, by a user: the ID of the etcd cluster to continue. */
-    static final String TAKE_BACK = EtcdCluster.GROUP + "/take-back";
-
-    /** On an EtcdCluster, by a user. The value is its own UID, so the decision does not pass to a copy. */
-    static final String START_ANEW = EtcdCluster.GROUP + "/start-anew";
-
     /** How long after the last object the others of a restored namespace are awaited. Later ones are still adopted. */
     private static final Duration LATE_OBJECTS = Duration.ofMinutes(1);
 
@@ -132,7 +125,7 @@ public final class TakeBack {
         if (own.isPresent()) {
             return adopt(Adoption.of(seen, own.get()));
         }
-        var named = withId(found, annotation(TAKE_BACK));
+        var named = withId(found, annotation(Choices.TAKE_BACK));
         var earlier = found.stream()
                 .filter(cluster -> cluster.id().equals(expected)
                         || named.equals(Optional.of(cluster))
@@ -142,7 +135,7 @@ public final class TakeBack {
                 .filter(part -> part.isRetired() && part.mayHaveData() && part.lasts(seen))
                 .map(Part::name)
                 .toList();
-        if (annotation(START_ANEW).equals(seen.meta().uid()) || restoresFrom(earlier, retired)) {
+        if (annotation(Choices.START_ANEW).equals(seen.meta().uid()) || restoresFrom(earlier, retired)) {
             return anew();
         }
         if (earlier.isEmpty() && retired.isEmpty() && expected.isEmpty()) {

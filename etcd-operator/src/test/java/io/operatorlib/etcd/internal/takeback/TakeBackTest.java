@@ -103,7 +103,7 @@ class TakeBackTest {
         assertThat(next.waits().get(0).reason()).isEqualTo(Reason.EARLIER_DATA);
         assertThat(next.upkeep().steps()).isEmpty();
         assertThat(next.waits().get(0).message())
-                .contains("annotate etcdcluster db --overwrite " + TakeBack.START_ANEW + "=uid-2");
+                .contains("annotate etcdcluster db --overwrite " + Choices.START_ANEW + "=uid-2");
         return next.waits().get(0).message();
     }
 
@@ -143,7 +143,7 @@ class TakeBackTest {
                 owner("apps/v1", "StatefulSet", "db"),
                 owner("etcd.database.coreos.com/v1", "EtcdCluster", "db-2").controller(false))) {
             claim("db-b").setOwnerReferences(List.of(owner));
-            annotations.put(TakeBack.TAKE_BACK, id());
+            annotations.put(Choices.TAKE_BACK, id());
             assertThat(question())
                     .contains("db-b belongs to the " + owner.getKind())
                     .doesNotContain("To take back");
@@ -181,7 +181,7 @@ class TakeBackTest {
         assertThat(question()).contains("take-back=abc", "take-back=" + id(), "volume claims db-a, db-b)");
         annotations.put(Annotations.CLUSTER_ID, id());
         assertThat(steps()).containsExactly("db-a", "db-b");
-        annotations.put(TakeBack.TAKE_BACK, "abc");
+        annotations.put(Choices.TAKE_BACK, "abc");
         assertThat(steps()).containsExactly("db-c");
     }
 
@@ -191,7 +191,7 @@ class TakeBackTest {
         left.claims.keySet().forEach(name -> claim(name).putAnnotationsItem(Annotations.CLUSTER_ID, "abc"));
         annotations.put(Annotations.CLUSTER_ID, id());
         assertThat(question()).contains("the data of its members is not here", "take-back=abc");
-        annotations.put(TakeBack.TAKE_BACK, "abc");
+        annotations.put(Choices.TAKE_BACK, "abc");
         assertThat(steps()).containsExactly("delete db-latch", "db-a", "db-b", "db-c");
     }
 
@@ -277,15 +277,15 @@ class TakeBackTest {
         assertThat(steps()).hasSize(4);
         left.pods.values().forEach(pod -> pod.getMetadata().uid("copy"));
         assertThat(question()).contains("empty copies");
-        annotations.put(TakeBack.TAKE_BACK, id());
+        annotations.put(Choices.TAKE_BACK, id());
         assertThat(next().orElseThrow().upkeep().steps().get(0).toString()).contains("\"db-a\":\"copy\"");
     }
 
     @Test
     void theDecisionToStartAnewHoldsForOneEtcdClusterAndDeletesNoVolume() {
-        annotations.put(TakeBack.START_ANEW, "uid-1");
+        annotations.put(Choices.START_ANEW, "uid-1");
         assertThat(steps()).isEqualTo(ALL);
-        annotations.put(TakeBack.START_ANEW, "uid-2");
+        annotations.put(Choices.START_ANEW, "uid-2");
         assertThat(steps()).containsExactly("delete db-latch", "delete db-a", "delete db-b", "delete db-c");
         onlyVolumes();
         assertThat(next()).isEmpty();
@@ -295,7 +295,7 @@ class TakeBackTest {
     void aClusterThatHasStartedAnewDoesNotDeleteItsOwnOrphans() {
         left = orphaned("{'size':3,'version':'3.6.16'}");
         uid = "uid-1";
-        annotations.put(TakeBack.START_ANEW, uid);
+        annotations.put(Choices.START_ANEW, uid);
         assertThat(steps()).containsExactly("db-latch", "db-a", "db-b", "db-c");
     }
 

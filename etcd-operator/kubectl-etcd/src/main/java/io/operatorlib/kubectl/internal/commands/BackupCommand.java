@@ -15,9 +15,6 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "backup", description = "Take a snapshot now, and wait until it is verified.")
 final class BackupCommand extends ChangeCommand {
-    /** On a copy: the name of the original. */
-    private static final String COPY_OF = Resources.GROUP + "/copy-of";
-
     /** Failures that may pass without a user. */
     private static final Set<String> PASSING =
             Set.of("PodNotRunning", "StoreUnavailable", "EtcdUnreachable", "Interrupted", "SnapshotFailed");
@@ -29,13 +26,8 @@ final class BackupCommand extends ChangeCommand {
             description = "The EtcdBackup whose settings to use, if the cluster has several stores.")
     String backup = "";
 
-    BackupCommand(KubectlEtcd plugin) {
+    BackupCommand(Plugin plugin) {
         super(plugin);
-    }
-
-    /** Empty unless this command has created it. */
-    static String originalOf(Doc backup) {
-        return backup.at("metadata.annotations").field(COPY_OF).text();
     }
 
     @Override
@@ -52,7 +44,7 @@ final class BackupCommand extends ChangeCommand {
         }
         requireOperator(kubectl);
         var written = submit(
-                () -> kubectl.create(manifest.with("metadata.annotations", Map.of(COPY_OF, original.name()))),
+                () -> kubectl.create(manifest.with("metadata.annotations", Map.of(Store.COPY_OF, original.name()))),
                 "The backup goes on.\n  Follow it: " + kubectl.suggest("get", "etcdbackup", manifest.name(), "--watch")
                         + "\n  Cancel it: " + kubectl.suggest("delete", "etcdbackup", manifest.name()));
         terminal.tell("Created the EtcdBackup " + written.name() + " with the settings of " + original.name() + ".");
@@ -80,7 +72,7 @@ final class BackupCommand extends ChangeCommand {
     private void deleteEarlierCopies(Kubectl kubectl, Store store) {
         try {
             store.backups().stream()
-                    .filter(any -> originalOf(any).equals(store.backup().name()))
+                    .filter(any -> Store.originalOf(any).equals(store.backup().name()))
                     .filter(any -> any.has("status.snapshot") && any.number("metadata.generation") == 1)
                     .forEach(copy -> kubectl.delete(Resources.BACKUPS, copy.name()));
         } catch (Failure e) {

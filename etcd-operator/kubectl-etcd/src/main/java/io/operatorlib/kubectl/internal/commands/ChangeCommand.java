@@ -31,7 +31,7 @@ abstract class ChangeCommand extends ClusterCommand {
 
     private Instant nextLeaseCheck = Instant.MIN;
 
-    ChangeCommand(KubectlEtcd plugin) {
+    ChangeCommand(Plugin plugin) {
         super(plugin);
     }
 

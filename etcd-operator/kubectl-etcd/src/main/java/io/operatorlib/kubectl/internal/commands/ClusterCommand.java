@@ -10,11 +10,12 @@ import io.operatorlib.kubectl.internal.io.Text;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** A command for one EtcdCluster. It finds the cluster, and after an error or Ctrl-C tells what goes on without the plugin. */
 abstract class ClusterCommand implements Callable<Integer> {
-    final KubectlEtcd plugin;
+    final Plugin plugin;
     final Host host;
     final Terminal terminal;
 
@@ -30,7 +31,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     /** What the user must know if the command ends now. It is set before a write, whose answer may get lost. */
     String aftermath = "";
 
-    ClusterCommand(KubectlEtcd plugin) {
+    ClusterCommand(Plugin plugin) {
         this.plugin = plugin;
         this.host = plugin.host;
         this.terminal = new Terminal(host);
@@ -48,7 +49,7 @@ abstract class ClusterCommand implements Callable<Integer> {
         if (needsName() && clusterName.isEmpty()) {
             terminal.tell(
                     "error: name the cluster. To list them: " + plugin.kubectl().suggest("get", "etcd"));
-            return KubectlEtcd.USAGE;
+            return ExitCode.USAGE;
         }
         try {
             var cluster = findCluster(plugin.kubectl());
@@ -56,7 +57,7 @@ abstract class ClusterCommand implements Callable<Integer> {
         } catch (Failure e) {
             terminal.tell("error: " + (e.isForbidden() ? "not permitted. " : "") + e.text());
             terminal.tell(aftermath);
-            return KubectlEtcd.FAILED;
+            return ExitCode.SOFTWARE;
         } catch (Interruption e) {
             terminal.tell("\nInterrupted. " + Text.or(aftermath, "Nothing was changed."));
             return Interruption.EXIT_CODE;
@@ -81,7 +82,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
 
     final boolean printsJson() {
-        return plugin.format == KubectlEtcd.Format.json;
+        return plugin.format == Plugin.Format.json;
     }
 
     final OperatorPresence findOperator(Kubectl kubectl) {

@@ -19,7 +19,7 @@ final class Completion {
     private Completion() {}
 
     /** @param words the last one is being typed */
-    static List<String> complete(KubectlEtcd plugin, CommandLine line, List<String> words) {
+    static List<String> complete(Plugin plugin, CommandLine line, List<String> words) {
         var before = new ArrayList<>(words);
         String typed = before.isEmpty() ? "" : before.remove(before.size() - 1);
         if (before.contains("--")) {
@@ -66,7 +66,7 @@ final class Completion {
         String cluster = parsed.matchedPositionalValue(0, "");
         try {
             return switch (label) {
-                case "FORMAT" -> Stream.of(KubectlEtcd.Format.values()).map(Enum::name);
+                case "FORMAT" -> Stream.of(Plugin.Format.values()).map(Enum::name);
                 case "CONTEXT" ->
                     kubectl.run("config", "get-contexts", "--output=name").lines();
                 case "NAMESPACE" -> kubectl.list("namespaces").stream().map(Doc::name);

@@ -67,7 +67,7 @@ final class CtlCommand extends ClusterCommand {
 
     private final List<String> arguments;
 
-    CtlCommand(KubectlEtcd plugin, List<String> arguments) {
+    CtlCommand(Plugin plugin, List<String> arguments) {
         super(plugin);
         this.arguments = arguments;
     }

@@ -1,83 +1,17 @@
 package io.operatorlib.kubectl.internal.commands;
 
 import io.operatorlib.kubectl.internal.io.Host;
-import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.LocalHost;
 import io.operatorlib.kubectl.internal.io.Terminal;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 
-/** The entry point of {@code kubectl etcd}, with the options of all commands. */
-@Command(
-        name = "kubectl etcd",
-        description = "Shows and repairs the clusters of the etcd operator.",
-        synopsisSubcommandLabel = "COMMAND")
+/** The entry point of {@code kubectl etcd}. */
 public final class KubectlEtcd {
-    static final int FAILED = 1;
-    static final int USAGE = 2;
-
-    /** They are passed on as they are. A token is not among them: it would show in the list of processes. */
-    private static final List<String> KUBECTL_FLAGS = List.of(
-            "--context",
-            "--kubeconfig",
-            "--cluster",
-            "--user",
-            "--as",
-            "--as-group",
-            "--request-timeout",
-            "--cache-dir");
-
-    enum Format {
-        text,
-        json
-    }
-
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAMESPACE",
-            scope = ScopeType.INHERIT,
-            converter = Resources.Name.class,
-            description = "Default: that of the context.")
-    String namespace = "";
-
-    @Option(
-            names = "--operator-namespace",
-            paramLabel = "NAMESPACE",
-            scope = ScopeType.INHERIT,
-            converter = Resources.Name.class,
-            description = "Where the operator runs, if you may not list all Leases. Default: etcd-operator.")
-    String operatorNamespace = "etcd-operator";
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            scope = ScopeType.INHERIT,
-            description = "text or json.")
-    Format format = Format.text;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = ScopeType.INHERIT,
-            description = "Show this help.")
-    boolean help;
-
-    @Option(names = "--version", versionHelp = true, description = "Show the version of the plugin.")
-    boolean version;
-
-    final Host host;
-    private final List<String> flags = new ArrayList<>();
-
-    private KubectlEtcd(Host host) {
-        this.host = host;
-    }
+    private KubectlEtcd() {}
 
     public static void main(String[] arguments) {
         int exitCode;
@@ -88,14 +22,14 @@ public final class KubectlEtcd {
     }
 
     static int run(Host host, List<String> arguments) {
-        var plugin = new KubectlEtcd(host);
+        var plugin = new Plugin(host);
         var terminal = new Terminal(host);
         int dashes = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
         var passedOn = arguments.stream().skip(dashes + 1L).toList();
-        var line = plugin.commandLine(passedOn);
+        var line = buildCommandLine(plugin, passedOn);
         if (arguments.isEmpty()) {
             line.usage(host.err());
-            return USAGE;
+            return ExitCode.USAGE;
         }
         if (arguments.get(0).equals("__complete")) {
             Completion.complete(plugin, line, arguments.subList(1, arguments.size()))
@@ -105,7 +39,7 @@ public final class KubectlEtcd {
         return line.setParameterExceptionHandler((wrong, all) -> {
                     terminal.tell("error: " + wrong.getMessage() + "\nSee "
                             + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help");
-                    return USAGE;
+                    return ExitCode.USAGE;
                 })
                 .setExecutionStrategy(parsed -> {
                     if (!passedOn.isEmpty()
@@ -119,26 +53,26 @@ public final class KubectlEtcd {
                 .execute(arguments.subList(0, dashes).toArray(String[]::new));
     }
 
-    private CommandLine commandLine(List<String> passedOn) {
-        var line = new CommandLine(this)
-                .addSubcommand(new StatusCommand(this))
-                .addSubcommand(new BackupCommand(this))
-                .addSubcommand(new SnapshotsCommand(this))
-                .addSubcommand(new RestoreCommand(this))
-                .addSubcommand(new UndoCommand(this))
-                .addSubcommand(new RecoverCommand(this))
-                .addSubcommand(new RequestCommand.Restart(this))
-                .addSubcommand(new RequestCommand.Defragment(this))
-                .addSubcommand(new RequestCommand.MoveLeader(this))
-                .addSubcommand(new RequestCommand.Replace(this))
-                .addSubcommand(new CtlCommand(this, passedOn))
-                .addSubcommand(new ReportCommand(this));
-        line.getCommandSpec().version(describeVersion());
+    private static CommandLine buildCommandLine(Plugin plugin, List<String> passedOn) {
+        var line = new CommandLine(plugin)
+                .addSubcommand(new StatusCommand(plugin))
+                .addSubcommand(new BackupCommand(plugin))
+                .addSubcommand(new SnapshotsCommand(plugin))
+                .addSubcommand(new RestoreCommand(plugin))
+                .addSubcommand(new UndoCommand(plugin))
+                .addSubcommand(new RecoverCommand(plugin))
+                .addSubcommand(new RequestCommand.Restart(plugin))
+                .addSubcommand(new RequestCommand.Defragment(plugin))
+                .addSubcommand(new RequestCommand.MoveLeader(plugin))
+                .addSubcommand(new RequestCommand.Replace(plugin))
+                .addSubcommand(new CtlCommand(plugin, passedOn))
+                .addSubcommand(new ReportCommand(plugin));
+        line.getCommandSpec().version(Plugin.describeVersion());
         Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
                 .map(CommandLine::getCommandSpec)
                 .forEach(command -> {
                     command.usageMessage().abbreviateSynopsis(true).sortOptions(false);
-                    KUBECTL_FLAGS.forEach(flag -> command.addOption(OptionSpec.builder(flag)
+                    Plugin.KUBECTL_FLAGS.forEach(flag -> command.addOption(OptionSpec.builder(flag)
                             .type(String[].class)
                             .arity("1")
                             .paramLabel("VALUE")
@@ -147,27 +81,7 @@ public final class KubectlEtcd {
                 });
         return line.setExpandAtFiles(false)
                 .setOverwrittenOptionsAllowed(true)
-                .setOut(host.out())
-                .setErr(host.err());
-    }
-
-    static String describeVersion() {
-        return "kubectl-etcd "
-                + Objects.requireNonNullElse(
-                        KubectlEtcd.class.getPackage().getImplementationVersion(), "(not packaged)");
-    }
-
-    void readFlags(CommandLine.ParseResult parsed) {
-        for (var level = parsed; level != null; level = level.subcommand()) {
-            for (String flag : KUBECTL_FLAGS) {
-                for (String value : level.matchedOptionValue(flag, new String[0])) {
-                    flags.add(flag + "=" + value);
-                }
-            }
-        }
-    }
-
-    Kubectl kubectl() {
-        return new Kubectl(host, flags, namespace);
+                .setOut(plugin.host.out())
+                .setErr(plugin.host.err());
     }
 }

@@ -18,7 +18,7 @@ final class RecoverCommand extends ReplaceDataCommand {
             description = "Default: the one that the operator proposes.")
     String member = "";
 
-    RecoverCommand(KubectlEtcd plugin) {
+    RecoverCommand(Plugin plugin) {
         super(plugin, "recover");
     }
 

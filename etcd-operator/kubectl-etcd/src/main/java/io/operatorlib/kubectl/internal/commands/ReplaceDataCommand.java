@@ -44,7 +44,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
 
     private final String verb;
 
-    ReplaceDataCommand(KubectlEtcd plugin, String verb) {
+    ReplaceDataCommand(Plugin plugin, String verb) {
         super(plugin);
         this.verb = verb;
     }

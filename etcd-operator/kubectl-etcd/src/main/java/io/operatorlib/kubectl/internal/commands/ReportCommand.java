@@ -46,7 +46,7 @@ final class ReportCommand extends ClusterCommand {
     private final Map<String, String> texts = new TreeMap<>();
     private final List<String> omitted = new ArrayList<>();
 
-    ReportCommand(KubectlEtcd plugin) {
+    ReportCommand(Plugin plugin) {
         super(plugin);
     }
 
@@ -67,7 +67,7 @@ final class ReportCommand extends ClusterCommand {
                 collect("operator-pods", () -> kubectl.in(operator.namespace()).list("pods", OperatorPresence.PODS)));
         objects.replaceAll((name, value) -> redactor.blank(value));
         objects.put("status", StatusCommand.collect(kubectl, cluster, operator));
-        collectText("versions.txt", () -> KubectlEtcd.describeVersion() + "\n" + kubectl.run("version"));
+        collectText("versions.txt", () -> Plugin.describeVersion() + "\n" + kubectl.run("version"));
         if (withLogs) {
             pods.forEach(pod -> collectLogs(kubectl.in(pod.text("metadata.namespace")), pod));
         }

@@ -32,21 +32,21 @@ abstract class RequestCommand extends ChangeCommand {
     /** The ConfigMap in which the operator stores the requests that it has accepted. Later releases keep its format. */
     private Doc record = Doc.NONE;
 
-    RequestCommand(KubectlEtcd plugin, String field) {
+    RequestCommand(Plugin plugin, String field) {
         super(plugin);
         this.field = field;
     }
 
     @Command(name = "restart", description = "Restart the members, one at a time.")
     static final class Restart extends RequestCommand {
-        Restart(KubectlEtcd plugin) {
+        Restart(Plugin plugin) {
             super(plugin, "restartAt");
         }
     }
 
     @Command(name = "defragment", description = "Defragment the members, one at a time.")
     static final class Defragment extends RequestCommand {
-        Defragment(KubectlEtcd plugin) {
+        Defragment(Plugin plugin) {
             super(plugin, "defragmentAt");
         }
     }
@@ -61,7 +61,7 @@ abstract class RequestCommand extends ChangeCommand {
                 description = "Default: any other member.")
         String member = "";
 
-        MoveLeader(KubectlEtcd plugin) {
+        MoveLeader(Plugin plugin) {
             super(plugin, "moveLeaderAt");
         }
 
@@ -76,7 +76,7 @@ abstract class RequestCommand extends ChangeCommand {
         @Parameters(index = "1", paramLabel = "MEMBER", converter = Resources.Name.class, description = "The member.")
         String member = "";
 
-        Replace(KubectlEtcd plugin) {
+        Replace(Plugin plugin) {
             super(plugin, "replaceMember");
         }
 

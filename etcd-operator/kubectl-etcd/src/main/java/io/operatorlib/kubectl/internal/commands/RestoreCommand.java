@@ -45,7 +45,7 @@ final class RestoreCommand extends ReplaceDataCommand {
     @Option(names = "--again", description = "Restore although the last restore did the same.")
     boolean again;
 
-    RestoreCommand(KubectlEtcd plugin) {
+    RestoreCommand(Plugin plugin) {
         super(plugin, "restore");
     }
 

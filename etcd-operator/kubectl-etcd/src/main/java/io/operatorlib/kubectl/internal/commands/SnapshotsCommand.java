@@ -22,7 +22,7 @@ final class SnapshotsCommand extends ClusterCommand {
             description = "Read only the store of this EtcdBackup.")
     String backup = "";
 
-    SnapshotsCommand(KubectlEtcd plugin) {
+    SnapshotsCommand(Plugin plugin) {
         super(plugin);
     }
 

@@ -31,7 +31,7 @@ final class StatusCommand extends ClusterCommand {
     @Option(names = "--full", description = "Do not shorten messages to fit one screen.")
     boolean full;
 
-    StatusCommand(KubectlEtcd plugin) {
+    StatusCommand(Plugin plugin) {
         super(plugin);
     }
 

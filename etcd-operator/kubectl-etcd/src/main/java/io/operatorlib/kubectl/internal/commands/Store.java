@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * @param backups the EtcdBackups that write to it; the first one stands for all
  */
 record Store(List<Doc> backups) {
+    /** On a copy of an EtcdBackup: the name of the original. */
+    static final String COPY_OF = Resources.GROUP + "/copy-of";
+
     private static final String CONTAINER = "snapshot";
 
     /** A listing reads one small manifest for each snapshot. */
@@ -46,7 +49,7 @@ record Store(List<Doc> backups) {
         }
         var stores = all.stream()
                 .sorted(Comparator.comparing((Doc any) -> !any.name().equals(chosen))
-                        .thenComparing(any -> !BackupCommand.originalOf(any).isEmpty())
+                        .thenComparing(any -> !originalOf(any).isEmpty())
                         // it reads plain snapshots too, and its copy stores nothing in plain text
                         .thenComparing(any -> !any.has("spec.encryption"))
                         .thenComparing(any -> !any.has("spec.schedule")))
@@ -67,7 +70,7 @@ record Store(List<Doc> backups) {
 
     /** Only a copy still has these settings: its original was edited. */
     private boolean isSuperseded(List<Doc> all) {
-        return all.stream().anyMatch(any -> any.name().equals(BackupCommand.originalOf(backup())));
+        return all.stream().anyMatch(any -> any.name().equals(originalOf(backup())));
     }
 
     static Store single(List<Store> stores) {
@@ -220,5 +223,10 @@ record Store(List<Doc> backups) {
                 any.text("clusterId"),
                 any.text("backup"))));
         return Text.table(rows);
+    }
+
+    /** Empty unless the command {@code backup} has created it. */
+    static String originalOf(Doc backup) {
+        return backup.at("metadata.annotations").field(COPY_OF).text();
     }
 }

@@ -19,7 +19,7 @@ final class UndoCommand extends ReplaceDataCommand {
             description = "The EtcdRestore. Default: the last one.")
     String restore = "";
 
-    UndoCommand(KubectlEtcd plugin) {
+    UndoCommand(Plugin plugin) {
         super(plugin, "undo");
     }
 

@@ -8,7 +8,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,18 +198,6 @@ public record BootstrapRecord(
                 Optional.ofNullable(annotations.get(REFUSED)).map(Long::valueOf),
                 annotations.containsKey(STORAGE_EDITS)
                         || !data.getOrDefault(FORMAT, FIXED_STORAGE).equals(FIXED_STORAGE));
-    }
-
-    /** Tells whether the spec has edits that an earlier release has refused, and that the user has not confirmed. */
-    public boolean hasUnconfirmedEdits(Observed<ClusterSpec, ?> seen) {
-        return !new RefusedEdits(seen, this).findUnconfirmed().isEmpty();
-    }
-
-    /** A merge patch after which edits of the storage are carried out, except those that the spec has already. */
-    public Map<String, ?> allowStorageEdits(Observed<ClusterSpec, ?> seen) {
-        var annotations = new TreeMap<>(Map.of(STORAGE_EDITS, "true"));
-        annotations.putAll(new RefusedEdits(seen, this).holdUnconfirmed());
-        return Map.of("metadata", Map.of("annotations", annotations));
     }
 
     /**

@@ -92,9 +92,11 @@ public record RefusedEdits(Observed<ClusterSpec, ?> seen, BootstrapRecord record
         return hold(findEdited());
     }
 
-    /** The annotations of the record that hold back the unconfirmed edits. */
-    Map<String, String> holdUnconfirmed() {
-        return hold(findUnconfirmed());
+    /** A merge patch after which edits of the storage are carried out, except those that the spec has already. */
+    public Map<String, ?> allowStorageEdits() {
+        var annotations = new TreeMap<>(hold(findUnconfirmed()));
+        annotations.put(BootstrapRecord.STORAGE_EDITS, "true");
+        return Map.of("metadata", Map.of("annotations", annotations));
     }
 
     private Map<String, String> hold(Set<String> fields) {

@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class EtcdChannels implements AutoCloseable {
     /** Enough for some hundred clusters. Beyond that, the least recently used channel is closed and opened again later. */
-    static final int MAX_CHANNELS = 1024;
+    private static final int MAX_CHANNELS = 1024;
 
     /** An idle channel closes its connection after this time, and connects again when it is used. */
     private static final int IDLE_SECONDS = 60;
 
     private final Map<Target, ManagedChannel> channels = new LinkedHashMap<>(16, 0.75f, true);
-    private final UserTokens tokens = new UserTokens(this::disconnect);
+    private final UserTokens tokens = new UserTokens(MAX_CHANNELS, this::disconnect);
 
     /** The channel to a member. If its connection has failed, it reconnects now instead of after the back-off. */
     public Channel of(Target member) {

@@ -44,10 +44,7 @@ final class UserTokens {
     private static final int SECONDS = 5;
 
     /** Bounded, because a member that vanishes rejects no token. */
-    private final Map<Target, String> tokens = CacheBuilder.newBuilder()
-            .maximumSize(EtcdChannels.MAX_CHANNELS)
-            .<Target, String>build()
-            .asMap();
+    private final Map<Target, String> tokens;
 
     /** Logins under way. Several observations ask a member at once, and a hash for each call would delay its other clients. */
     private final Map<Target, ListenableFuture<AuthenticateResponse>> logins = new ConcurrentHashMap<>();
@@ -55,7 +52,11 @@ final class UserTokens {
     private final Consumer<Target> lost;
 
     /** @param lost is told of a member that has not answered a login in time */
-    UserTokens(Consumer<Target> lost) {
+    UserTokens(int mostTokens, Consumer<Target> lost) {
+        this.tokens = CacheBuilder.newBuilder()
+                .maximumSize(mostTokens)
+                .<Target, String>build()
+                .asMap();
         this.lost = lost;
     }
 

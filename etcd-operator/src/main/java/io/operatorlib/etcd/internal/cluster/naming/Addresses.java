@@ -5,6 +5,13 @@ import io.operatorlib.etcd.EtcdCluster;
 
 /** The DNS names and URLs of a cluster and its members. */
 public final class Addresses {
+    /**
+     * All addresses of the pod, of both IP families: clients and other members use the pod's address, and
+     * {@code kubectl port-forward} connects to loopback. {@code [::]} would mean the same, but fails where the kernel has
+     * no IPv6.
+     */
+    public static final String ALL_ADDRESSES = "://0.0.0.0:";
+
     private Addresses() {}
 
     /** The name of the Service through which clients reach the voting members. */

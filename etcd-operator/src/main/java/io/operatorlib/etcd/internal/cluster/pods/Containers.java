@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * found by its name.
  */
 public final class Containers {
+    /** The name of a member's own container. */
+    public static final String ETCD = "etcd";
+
     /** The annotation that names the container for {@code kubectl logs} and {@code kubectl exec}. */
     public static final String DEFAULT = "kubectl.kubernetes.io/default-container";
 
@@ -37,7 +40,7 @@ public final class Containers {
     /** Gives a container the security context and the pull policy that etcd has in a member's pod. */
     public static void likeEtcd(V1Container container, V1PodSpec member) {
         member.getContainers().stream()
-                .filter(any -> MemberPod.CONTAINER.equals(any.getName()))
+                .filter(any -> ETCD.equals(any.getName()))
                 .forEach(etcd -> container
                         .securityContext(etcd.getSecurityContext())
                         .imagePullPolicy(etcd.getImagePullPolicy()));

@@ -58,7 +58,7 @@ public record InheritedSettings(
     /** @param job has the container of the snapshot program only, and may be changed */
     public V1PodTemplateSpec applied(V1PodTemplateSpec job) {
         var settings = settings();
-        var etcd = new V1Container().name(MemberPod.CONTAINER).securityContext(Pods.restrictedContainer());
+        var etcd = new V1Container().name(Containers.ETCD).securityContext(Pods.restrictedContainer());
         var own = new V1PodSpec().securityContext(PodOverrides.podSecurity()).addContainersItem(etcd);
         V1PodSpec member = Objects.requireNonNull(PodOverrides.applied(new V1PodTemplateSpec().spec(own), settings)
                 .getSpec());

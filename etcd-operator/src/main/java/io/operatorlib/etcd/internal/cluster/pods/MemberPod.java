@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders the pod of a member. */
 public final class MemberPod {
-    static final String GATE = EtcdCluster.GROUP + "/listed";
-    public static final String CONTAINER = "etcd";
 
     public static final String NODE = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -48,13 +46,6 @@ public final class MemberPod {
 
     /** Handing leadership over and closing the database take about a second; a busy disk may take many. */
     private static final long GRACE_SECONDS = 60;
-
-    /**
-     * All addresses of the pod, of both IP families: clients and other members use the pod's address, and
-     * {@code kubectl port-forward} connects to loopback. {@code [::]} would mean the same, but fails where the kernel has
-     * no IPv6.
-     */
-    static final String ALL_ADDRESSES = "://0.0.0.0:";
 
     private final Observed<?, ?> seen;
     private final BootstrapRecord record;
@@ -111,7 +102,7 @@ public final class MemberPod {
     private V1Pod pod(String name, String state, Map<String, String> members, boolean gated) {
         var defaults = new V1ObjectMeta()
                 .labels(Labels.recommended(seen.meta().name(), "member"))
-                .putAnnotationsItem(Containers.DEFAULT, CONTAINER);
+                .putAnnotationsItem(Containers.DEFAULT, Containers.ETCD);
         if (record.restores(name)) {
             PodOverrides.NATIVE_SIDECAR.forEach(defaults::putAnnotationsItem);
         }
@@ -148,7 +139,7 @@ public final class MemberPod {
         }
         var spec = Objects.requireNonNull(pod.getSpec());
         if (gated) {
-            spec.addSchedulingGatesItem(new V1PodSchedulingGate().name(GATE));
+            spec.addSchedulingGatesItem(new V1PodSchedulingGate().name(PodView.GATE));
         }
         return new V1Pod()
                 .metadata(seen.ownedMeta(name).labels(labels).annotations(annotations))
@@ -202,7 +193,7 @@ public final class MemberPod {
         var probes = new MemberProbes(template);
         var tls = new MemberTlsFiles(template, seen.meta(), name);
         var container = new V1Container()
-                .name(CONTAINER)
+                .name(Containers.ETCD)
                 .image(template.imageName())
                 .terminationMessagePolicy("FallbackToLogsOnError") // etcd writes the cause of a failure to its log only
                 .addCommandItem("etcd")
@@ -233,7 +224,7 @@ public final class MemberPod {
         var arguments = new ArrayList<>(List.of(
                 "--name=" + name,
                 "--data-dir=" + DATA_DIR,
-                "--listen-metrics-urls=http" + ALL_ADDRESSES + EtcdCluster.METRICS_PORT,
+                "--listen-metrics-urls=http" + Addresses.ALL_ADDRESSES + EtcdCluster.METRICS_PORT,
                 "--advertise-client-urls=" + Addresses.clientUrl(meta, name, template.encryptsClients()),
                 "--initial-advertise-peer-urls=" + template.peerUrl(meta, name),
                 JoinFlags.STATE,

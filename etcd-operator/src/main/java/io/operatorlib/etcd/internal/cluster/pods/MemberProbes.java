@@ -67,7 +67,7 @@ final class MemberProbes {
 
     /** How long the liveness probe of a pod tolerates that etcd serves no reads; empty if it does so for ever. */
     static Optional<Duration> killsWithoutReadsAfter(V1Pod pod) {
-        return Pods.container(pod, MemberPod.CONTAINER)
+        return Pods.container(pod, Containers.ETCD)
                 .map(V1Container::getLivenessProbe)
                 .filter(probe -> probe.getTcpSocket() == null
                         && (probe.getHttpGet() == null

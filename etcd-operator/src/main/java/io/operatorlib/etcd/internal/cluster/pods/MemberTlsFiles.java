@@ -155,8 +155,8 @@ final class MemberTlsFiles {
     }
 
     private static String urls(@Nullable Clients access, int plain, int encrypted) {
-        String http = "http" + MemberPod.ALL_ADDRESSES + plain;
-        String https = "https" + MemberPod.ALL_ADDRESSES + encrypted;
+        String http = "http" + Addresses.ALL_ADDRESSES + plain;
+        String https = "https" + Addresses.ALL_ADDRESSES + encrypted;
         if (access == null) {
             return http;
         }

@@ -56,7 +56,7 @@ public record PodHealth(
             Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
 
     static PodHealth of(V1Pod pod) {
-        var etcd = Pods.containerStatus(pod, MemberPod.CONTAINER);
+        var etcd = Pods.containerStatus(pod, Containers.ETCD);
         var ready = Pods.condition(pod, "Ready");
         // the node controller changes Ready only; the kubelet would have changed both
         boolean nodeAway = (ready.filter(any -> "False".equals(any.getStatus()))

@@ -46,7 +46,7 @@ public record PodStart(
 
     static PodStart of(V1Pod pod) {
         var status = Objects.requireNonNullElseGet(pod.getStatus(), V1PodStatus::new);
-        var etcd = Pods.containerStatus(pod, MemberPod.CONTAINER);
+        var etcd = Pods.containerStatus(pod, Containers.ETCD);
         var unready = Pods.condition(pod, "Ready").filter(ready -> !"True".equals(ready.getStatus()));
         boolean pending = etcd.filter(container -> PodHealth.state(container).getWaiting() != null
                         && PodHealth.lastExit(container).isEmpty())
@@ -76,7 +76,7 @@ public record PodStart(
 
     private static Optional<Instant> findSteadyTime(V1PodStatus status) {
         return Stream.concat(all(status.getInitContainerStatuses()), all(status.getContainerStatuses()))
-                .filter(container -> !MemberPod.CONTAINER.equals(container.getName())
+                .filter(container -> !Containers.ETCD.equals(container.getName())
                         && PodHealth.lastExit(container)
                                 .filter(PodHealth::failedAtOnce)
                                 .isPresent())
@@ -137,7 +137,7 @@ public record PodStart(
                                 .filter(init -> PodHealth.state(init).getTerminated() == null),
                         all(status.getContainerStatuses()))
                 .filter(container ->
-                        !MemberPod.CONTAINER.equals(container.getName()) && !Boolean.TRUE.equals(container.getReady()));
+                        !Containers.ETCD.equals(container.getName()) && !Boolean.TRUE.equals(container.getReady()));
     }
 
     private static <T> Stream<T> all(@Nullable List<T> list) {

@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Meta;
+import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -55,6 +56,8 @@ public record PodView(
         List<Meta.Owner> owners,
         PodHealth health,
         PodStart start) {
+    /** The scheduling gate behind which a pod waits until its member is listed. */
+    static final String GATE = EtcdCluster.GROUP + "/listed";
 
     /** A condition of the pod. */
     record Condition(String type, String status, String reason) {
@@ -157,7 +160,7 @@ public record PodView(
         var meta = Objects.requireNonNullElseGet(pod.getMetadata(), V1ObjectMeta::new);
         var spec = Objects.requireNonNullElseGet(pod.getSpec(), V1PodSpec::new);
         var status = Objects.requireNonNullElseGet(pod.getStatus(), V1PodStatus::new);
-        var containers = new Containers(pod, MemberPod.CONTAINER);
+        var containers = new Containers(pod, Containers.ETCD);
         return new PodView(
                 text(meta.getNamespace()),
                 text(meta.getName()),
@@ -168,7 +171,7 @@ public record PodView(
                 map(meta.getAnnotations()),
                 instant(meta.getDeletionTimestamp()),
                 Objects.requireNonNullElse(meta.getDeletionGracePeriodSeconds(), 0L),
-                list(spec.getSchedulingGates()).stream().anyMatch(gate -> MemberPod.GATE.equals(gate.getName())),
+                list(spec.getSchedulingGates()).stream().anyMatch(gate -> GATE.equals(gate.getName())),
                 spec.getNodeName() != null,
                 text(status.getPhase()),
                 text(status.getPodIP()),

@@ -176,7 +176,7 @@ public record RolloutTarget(
             Collection<MemberTemplate> templates,
             MemberTemplate current,
             MemberTemplate declared) {
-        if (record.hasUnconfirmedEdits(seen)) {
+        if (!new RefusedEdits(seen, record).findUnconfirmed().isEmpty()) {
             return Optional.of("an earlier release of the operator has refused these edits: "
                     + String.join("; ", current.differences(declared))
                     + ". " + new RefusedEdits(seen, record).advise());

@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.Containers;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
@@ -73,8 +74,7 @@ final class MemberPatches {
                 Annotations.RESTARTS_BEFORE_IMAGE, restarts ? String.valueOf(pod.restarts()) : null);
         var patch = new TreeMap<String, Object>(metadata(template, count));
         patch.put(
-                "spec",
-                Map.of("containers", List.of(Map.of("name", MemberPod.CONTAINER, "image", template.imageName()))));
+                "spec", Map.of("containers", List.of(Map.of("name", Containers.ETCD, "image", template.imageName()))));
         return Plan.<ClusterStatus>withoutStatus().patchItems(pod.named(), patch);
     }
 

@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
@@ -71,14 +72,15 @@ public final class VolumeExpansion {
 
     private Contribution propose() {
         var empty = Plan.<ClusterStatus>withoutStatus();
-        boolean refused = record.hasUnconfirmedEdits(seen) || view.target().state() == RolloutTarget.State.REFUSED;
+        var edits = new RefusedEdits(seen, record);
+        boolean refused = !edits.findUnconfirmed().isEmpty() || view.target().state() == RolloutTarget.State.REFUSED;
         var declared = inventory.declaredVolumes();
         var all = declared == null ? Contribution.NONE : Contribution.of(empty.condition(condition(declared, refused)));
         if (!record.rollouts().storageEdits()) {
             // one write at a time may record refused edits, and that of the cluster version comes first
             boolean later =
                     view.findMembership().isPresent() && !record.rollouts().known();
-            return later ? all : all.with(empty.patch(view.map(), record.allowStorageEdits(seen)));
+            return later ? all : all.with(empty.patch(view.map(), edits.allowStorageEdits()));
         }
         if (declared == null || refused) {
             return all;

@@ -105,7 +105,7 @@ public final class ClusterReconciler {
             Observed<ClusterSpec, ClusterStatus> seen, Optional<String> operatorImage, List<NodeView> nodes) {
         var inventory = MemberInventory.of(seen);
         var extensions = new Extensions(
-                new SnapshotData(operatorImage, seen.now()),
+                SnapshotData.of(operatorImage, seen),
                 UpgradeSnapshot::new,
                 MaintenanceSteps.changes(seen, inventory),
                 Databases.largest(seen),

@@ -6,19 +6,25 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Condition;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.PartialPodTemplate;
+import io.operatorlib.Resource;
 import io.operatorlib.etcd.internal.backup.BackupResources;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.SnapshotSource;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotPod;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Resolves {@code spec.backup} of an EtcdRestore. The result is stored in the {@link RestoreRequest}, so neither the restore nor its
@@ -36,12 +42,42 @@ final class NamedBackup {
 
     private NamedBackup() {}
 
+    /** Tells whether a restore names this backup, or replaces the data of its cluster. */
+    static boolean concerns(Resource<RestoreSpec, ?> restore, BackupSpec spec, Meta backup) {
+        return backup.namespace().equals(restore.meta().namespace())
+                && (backup.name().equals(restore.spec().backup())
+                        || SnapshotSource.name(spec, backup)
+                                .equals(restore.spec().cluster()));
+    }
+
+    /** The keys of an encrypted backup of the cluster, whose data an undo snapshot must not store in plain text. */
+    static Optional<SnapshotEncryption> findUndoKeys(Observed<RestoreSpec, ?> seen) {
+        var own = seen.spec();
+        return !own.isUndoable() || own.member() != null || own.isFromBestVolume()
+                ? Optional.empty()
+                : seen.watched(BackupSpec.KIND).stream()
+                        .flatMap(backup -> Stream.ofNullable(backup.spec().encryption()))
+                        .filter(keys -> keys.problem("").isEmpty())
+                        .min(Comparator.comparing(SnapshotEncryption::secret));
+    }
+
+    /** Tells whether the spec names no state, and so leaves out what a continuous backup has after the newest snapshot. */
+    static boolean omitsChanges(Observed<RestoreSpec, ?> seen) {
+        var own = seen.spec();
+        return Stream.of(own.to(), own.snapshot(), own.file(), own.undo(), own.member(), own.bestVolume())
+                        .allMatch(Objects::isNull)
+                && seen.watched(BackupSpec.KIND).stream()
+                        .anyMatch(backup -> backup.spec().isContinuous());
+    }
+
     /** Empty if the spec names no EtcdBackup, or one that does not exist. */
     static Optional<RestoreSource> findSource(Observed<RestoreSpec, ?> seen) {
         var own = seen.spec();
         return own.backup() == null
                 ? Optional.empty()
                 : seen.watched(BackupSpec.KIND).stream()
+                        .filter(backup -> Objects.equals(
+                                own.backup(), backup.getMetadata().getName()))
                         .findFirst()
                         .map(backup -> new RestoreSource(
                                 backup.spec().store(),

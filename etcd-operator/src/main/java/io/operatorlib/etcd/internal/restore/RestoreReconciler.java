@@ -1,20 +1,19 @@
 package io.operatorlib.etcd.internal.restore;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.backup.shared.RefusedObject;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.restore.seed.AppliedManifest;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what to do for one {@code EtcdRestore}: it requests the restore from the controller of EtcdClusters, and reports how
@@ -84,6 +83,11 @@ final class RestoreReconciler {
             var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), seen.now());
             var plan = reported(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
                     .create(RestoreRequest.configMap(seen, clusterUid, created));
+            if (obstacle.isEmpty() && NamedBackup.omitsChanges(seen)) {
+                plan = plan.warningEvent(
+                        "TargetMissing",
+                        "spec.to is missing or null, so only a snapshot is restored, without the later changes in the continuous backup");
+            }
             return seen.spec().clusterId() != null
                     ? plan
                     : plan.warningEvent(
@@ -107,7 +111,8 @@ final class RestoreReconciler {
                     .create(RestoreRequest.configMap(seen, clusterUid, seen.now()));
         }
         if (asked.refusal().isPresent()) {
-            return waiting(asked.refusal().get().reason(), asked.refusal().get().message() + ENDED);
+            return reportEnd(
+                    asked.refusal().get().reason(), asked.refusal().get().message());
         }
         if (current.isPresent() && cluster.isPresent()) {
             return problem(cluster.get())
@@ -144,14 +149,13 @@ final class RestoreReconciler {
         }
         return isRepeated() || seen.spec().problem().isPresent()
                 ? plan
-                : waiting(
+                : reportEnd(
                         EXPIRED,
                         "the restore has not begun within " + RestoreRequest.PATIENCE.toMinutes() + " minutes"
                                 + obstacle.map(Condition::message)
                                         .or(asked::held)
                                         .map(why -> " (" + why + ")")
-                                        .orElse("")
-                                + ENDED);
+                                        .orElse(""));
     }
 
     private Optional<Restoration> findCurrent() {
@@ -166,7 +170,10 @@ final class RestoreReconciler {
     /** Why the cluster is not ready; empty if it is. */
     private Optional<String> clusterState() {
         return seen.watched(RestoredCluster.class).stream()
-                .map(cluster -> cluster.unready().message())
+                .map(RestoredCluster::unready)
+                // that message advises to create an EtcdRestore
+                .map(unready ->
+                        unready.reason().equals(Reason.QUORUM_LOST.code()) ? "it has no quorum" : unready.message())
                 .filter(text -> !text.isEmpty())
                 .map(RestoreRequest::ofCluster)
                 .findFirst();
@@ -184,26 +191,19 @@ final class RestoreReconciler {
 
     /** The API server drops the status of a manifest that was exported from the CoreOS operator, and kubectl keeps a copy. */
     private Optional<String> appliedAsFinished() {
-        try {
-            return Optional.ofNullable(
-                            seen.meta().annotations().get("kubectl.kubernetes.io/last-applied-configuration"))
-                    .map(json -> new Gson().fromJson(json, Applied.class))
-                    .map(Applied::status)
-                    .filter(Applied.Status::succeeded)
-                    .map(status -> "a snapshot that was restored before this manifest was exported");
-        } catch (JsonParseException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** The part of a manifest of {@code v1beta2} that tells whether it has been carried out. */
-    record Applied(@Nullable Status status) {
-        record Status(boolean succeeded) {}
+        return new AppliedManifest(seen.meta())
+                .find("status.succeeded")
+                .filter(value -> value.isJsonPrimitive() && value.getAsBoolean())
+                .map(any -> "a snapshot that was restored before this manifest was exported");
     }
 
     /** Why no cluster can be asked for this restore; empty if one can. */
     private Optional<Condition> obstacle(Optional<RestoredCluster> cluster, Optional<String> operatorImage) {
-        var problem = seen.spec().problem();
+        var problem = seen.spec()
+                .problem()
+                .or(() -> new AppliedManifest(seen.meta())
+                        .findEmptyTarget("spec.to")
+                        .filter(any -> seen.spec().to() == null));
         if (problem.isPresent()) {
             return Optional.of(not("SpecInvalid", problem.get()));
         }
@@ -293,6 +293,11 @@ final class RestoreReconciler {
 
     private static Plan<RestoreStatus> waiting(String reason, String message) {
         return Plan.of(RestoreStatus.NONE).condition(not(reason, message));
+    }
+
+    /** A program can tell by the condition {@code Failed} that waiting is of no use. */
+    private static Plan<RestoreStatus> reportEnd(String reason, String message) {
+        return waiting(reason, message + ENDED).condition(Condition.of("Failed", true, reason, message));
     }
 
     private static Condition not(String reason, String message) {

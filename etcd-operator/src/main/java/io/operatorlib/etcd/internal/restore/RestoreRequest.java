@@ -14,6 +14,7 @@ import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param declaredAt when the user has decided on the restore
  * @param annotations those that tell how it has ended
  * @param ofBackup the source that {@code spec.backup} stood for when the request was made; null without that field
+ * @param undoKeys those of a backup of the cluster, for the undo snapshot of a source without keys
  */
 public record RestoreRequest(
         String namespace,
@@ -50,7 +52,8 @@ public record RestoreRequest(
         Instant declaredAt,
         boolean deleting,
         Map<String, String> annotations,
-        @Nullable RestoreSource ofBackup) {
+        @Nullable RestoreSource ofBackup,
+        @Nullable SnapshotEncryption undoKeys) {
     private static final Gson GSON = new Gson();
 
     /** The value of the label {@code app} of requests, and of the pod of a member that restores. */
@@ -95,6 +98,7 @@ public record RestoreRequest(
     private static final String SPEC = "spec";
     private static final String DECLARED = "declared";
     private static final String SOURCE = "source";
+    private static final String UNDO_KEYS = "undo-keys";
 
     /**
      * Has the cluster's UID in a request with a target or with keys. Earlier releases would restore only the snapshot, or store one
@@ -123,7 +127,8 @@ public record RestoreRequest(
                         : made == null ? Instant.EPOCH : made.toInstant(),
                 meta.getDeletionTimestamp() != null,
                 annotations,
-                GSON.fromJson(data.get(SOURCE), RestoreSource.class));
+                GSON.fromJson(data.get(SOURCE), RestoreSource.class),
+                GSON.fromJson(data.get(UNDO_KEYS), SnapshotEncryption.class));
     }
 
     private static String text(@Nullable String text) {
@@ -142,7 +147,10 @@ public record RestoreRequest(
         var ofBackup = NamedBackup.findSource(seen);
         ofBackup.ifPresent(found -> data.put(SOURCE, GSON.toJson(found)));
         var source = ofBackup.orElseGet(seen.spec()::source);
-        if (source.to() != null || source.encryption() != null) {
+        if (source.encryption() == null) {
+            NamedBackup.findUndoKeys(seen).ifPresent(keys -> data.put(UNDO_KEYS, GSON.toJson(keys)));
+        }
+        if (source.to() != null || source.encryption() != null || data.containsKey(UNDO_KEYS)) {
             data.put(CLUSTER_UID, "see " + CLUSTER_UID_V2);
             data.put(CLUSTER_UID_V2, clusterUid);
         }

@@ -202,7 +202,8 @@ public final class RestoreSteps {
                                 request.spec().snapshotOf() == null
                                         ? request.spec().backup()
                                         : null,
-                                null)
+                                null,
+                                request.undoKeys())
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),

@@ -10,6 +10,7 @@ import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,10 @@ public final class Restores {
                         .referencesLocal(
                                 RestoredCluster.SELECTION,
                                 restore -> named(restore.spec().cluster()))
-                        .referencesLocal(
-                                BackupSpec.KIND, restore -> named(restore.spec().backup()))
+                        .watches(
+                                BackupSpec.KIND,
+                                (restore, backup) -> NamedBackup.concerns(
+                                        restore, backup.spec(), Ownership.meta(backup.getMetadata())))
                         .watches(
                                 Progress.SELECTION,
                                 (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))

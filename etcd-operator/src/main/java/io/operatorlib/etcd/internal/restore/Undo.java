@@ -132,7 +132,7 @@ public record Undo(
 
     /** Where a restore stores its snapshot. A volume that the operator has chosen is in no spec, so it is named. */
     private static String describePlace(Restoration restoration) {
-        var source = SeedRestore.parse(restoration.how()).source();
+        var source = SeedRestore.parse(restoration.how()).undoAccess();
         var volume = source.volume();
         String place = restoration.origin() != null && volume != null && volume.path() == null
                 ? "volume: {claimName: " + volume.claimName() + "}"

@@ -198,6 +198,10 @@ final class UndoChoice implements SourceChoice {
         var encryption = Stream.concat(Stream.of(request), chain.stream())
                 .flatMap(any -> Stream.ofNullable(any.source().encryption()))
                 .findFirst()
+                // each undo has passed on the keys with which it read its source
+                .or(() -> chain.stream()
+                        .flatMap(any -> Stream.ofNullable(any.undoKeys()))
+                        .reduce((later, earlier) -> earlier))
                 .orElse(null);
         var own = request.spec();
         var chosen = undone.flatMap(RestoreRequest::undo).flatMap(Undo::claimIn);

@@ -124,6 +124,7 @@ public final class ClusterFixture {
                 seen().now(),
                 false,
                 Map.of(),
+                null,
                 null));
     }
 

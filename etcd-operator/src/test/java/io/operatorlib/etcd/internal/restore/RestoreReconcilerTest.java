@@ -11,6 +11,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Step;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.coreos.ManifestImport;
@@ -63,6 +64,7 @@ final class RestoreReconcilerTest {
                 NOW,
                 false,
                 outcome == null ? Map.of() : Map.of(RestoreRequest.OUTCOME, outcome),
+                null,
                 null);
     }
 
@@ -94,6 +96,7 @@ final class RestoreReconcilerTest {
                 .owned(RestoreRequest.class, requests)
                 .watched(RestoredCluster.class, clusters)
                 .watched(Progress.class, progress)
+                .watched(BackupSpec.KIND, List.of())
                 .watched(PodView.class, List.of())
                 .lastOutcome(lastOutcome)
                 .now(now)

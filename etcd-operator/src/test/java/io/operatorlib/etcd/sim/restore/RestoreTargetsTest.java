@@ -57,7 +57,9 @@ class RestoreTargetsTest {
                 .isNotNull();
         edit("to: {revision: 7}", "KeyMissing.*has ended");
         edit(KEYS, "TargetUnavailable.*has ended");
+        assertThat(get("EtcdRestore", "back").toString()).contains("\"type\":\"Failed\"");
         edit("to: {latest: true}", "needs exactly one");
+        assertThat(get("EtcdRestore", "back").toString()).doesNotContain("\"type\":\"Failed\"");
         assertThat(cluster.model().clusters()).containsExactly(old);
         assertThat(cluster.model().running(old)).hasSize(1);
 
@@ -84,6 +86,65 @@ class RestoreTargetsTest {
         create("EtcdRestore", "undo", "undo: back");
         reports("EtcdRestore", "undo", "Restored");
         assertThat(keys()).containsKey("late");
+    }
+
+    @Test
+    void aRestoreWithoutKeysEncryptsItsUndoSnapshotIfABackupOfTheClusterIsEncrypted() {
+        create("EtcdBackup", "plain", STORE);
+        reports("EtcdBackup", "plain", "snapshot-1.db");
+        create("EtcdRestore", "back", STORE);
+        reports("EtcdRestore", "back", "Restored");
+        assertThat(Json.text(get("EtcdRestore", "back"), "status", "undo")).contains(KEYS);
+
+        cluster.kubernetes().delete(path("EtcdBackup") + "/once");
+        create("EtcdRestore", "without-keys", STORE + ", snapshotOf: 'db.before-restore', snapshot: 'before-0.db'");
+        reports("EtcdRestore", "without-keys", "KeyMissing.*has ended");
+        create("EtcdRestore", "undo", "undo: back");
+        reports("EtcdRestore", "undo", "Restored");
+    }
+
+    @Test
+    void aTargetThatWasAppliedWithoutAValueIsRefusedUntilItsLineIsRemoved() {
+        String applied = "annotations: {'kubectl.kubernetes.io/last-applied-configuration': '{spec: {%s}}'}";
+        create("EtcdRestore", "back, " + applied.formatted("to: null"), "backup: once, to: null");
+        reports("EtcdRestore", "back", "SpecInvalid spec.to has no value");
+        sim.pass(Duration.ofMinutes(1));
+        assertThat(keys()).containsKey("late");
+
+        cluster.kubernetes()
+                .patch(
+                        path("EtcdRestore") + "/back",
+                        Json.parse("{metadata: {" + applied.formatted("") + "}}")
+                                .toString());
+        reports("EtcdRestore", "back", "Restored");
+    }
+
+    @Test
+    void aNewClusterDoesNotStartWithATargetThatWasAppliedWithoutAValue() {
+        String spec = "spec: {size: 1, version: \"3.6.16\", restoreFrom: {volume: {claimName: a}, to: null}}";
+        cluster.kubernetes()
+                .create(
+                        path("EtcdCluster"),
+                        Json.parse(
+                                        "{apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdCluster, metadata: {name: copy, annotations: {"
+                                                + "'kubectl.kubernetes.io/last-applied-configuration': '{" + spec
+                                                + "}'}}, " + spec + "}")
+                                .toString());
+        reports("EtcdCluster", "copy", "SpecInvalid spec.restoreFrom.to has no value");
+    }
+
+    @Test
+    void aRestoreWithoutATargetGetsAWarningIfItsBackupIsContinuous() {
+        create("EtcdBackup", "all", STORE + ", schedule: {cron: '0 * * * *', continuous: true, suspend: true}");
+        reports("EtcdBackup", "all", "Suspended");
+        create("EtcdRestore", "back", "backup: all, to: null");
+        sim.eventually(
+                Duration.ofMinutes(1),
+                "the warning",
+                () -> cluster.kubernetes()
+                        .list("/apis/events.k8s.io/v1/namespaces/default/events")
+                        .toString()
+                        .contains("TargetMissing"));
     }
 
     @Test

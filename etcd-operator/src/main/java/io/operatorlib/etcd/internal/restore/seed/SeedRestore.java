@@ -17,6 +17,7 @@ import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.TemplateRules;
 import io.operatorlib.etcd.internal.snapshot.Expiry;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
@@ -48,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the EtcdBackup among whose snapshots the newest one is chosen; null for all snapshots
  * @param removesSeed whether {@code SeedRemoval} applies to a new cluster. Null for those of earlier releases, because an upgrade of
  *     the operator replaces no member
+ * @param undoKeys for the snapshot of the present members, if the source has no keys
  */
 public record SeedRestore(
         String image,
@@ -58,14 +60,15 @@ public record SeedRestore(
         @Nullable String clusterId,
         @Nullable List<String> present,
         @Nullable String backup,
-        @Nullable Boolean removesSeed) {
+        @Nullable Boolean removesSeed,
+        @Nullable SnapshotEncryption undoKeys) {
     private static final Gson GSON = new Gson();
 
     private static final String SCRATCH_VOLUME = "tmp";
 
     /** The restore of a stored snapshot into a new cluster. */
     public SeedRestore(String image, RestoreSource source, Instant now) {
-        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true);
+        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true, null);
     }
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
@@ -109,6 +112,13 @@ public record SeedRestore(
         return revision == null ? access.forEarlierRelease() : access;
     }
 
+    /** The place of the snapshot of the present members. The source needs no keys just because that one does. */
+    public SnapshotAccess undoAccess() {
+        return undoKeys == null || source.encryption() != null || present == null || present.isEmpty()
+                ? access()
+                : new SnapshotAccess(source.store(), source.volume(), undoKeys);
+    }
+
     /** Adds the init containers to the pod of the seed member, after those of the user. */
     public void addTo(V1PodSpec pod, Meta cluster, String version, InitialData.Seed seed) {
         var own = new V1PodSpec();
@@ -139,18 +149,18 @@ public record SeedRestore(
         var access = access();
         var fetch = own(InitialData.FETCH, fetchArguments(access, cluster, version, seed), seed);
         access.mount(fetch);
-        var finish = own(InitialData.FINISH, finishArguments(access, cluster, seed), seed);
+        var finish = own(InitialData.FINISH, finishArguments(undoAccess(), cluster, seed), seed);
         if (member != null) {
             addClient(fetch, pod, cluster, seed);
         } else if (present != null && !present.isEmpty()) {
-            access.mount(finish);
+            undoAccess().mount(finish);
             addClient(finish, pod, cluster, seed);
         }
         pod.addInitContainersItem(fetch)
                 .addInitContainersItem(restore(seed))
                 .addInitContainersItem(finish)
                 .addVolumesItem(new V1Volume().name(SCRATCH_VOLUME).emptyDir(new V1EmptyDirVolumeSource()));
-        access.volumes().forEach(pod::addVolumesItem);
+        undoAccess().volumes().forEach(pod::addVolumesItem);
     }
 
     /** Gives a container the credentials for the members of the cluster. */

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Controller;
 import io.operatorlib.Selection;
@@ -42,7 +43,8 @@ public final class Backups {
                                         && !backup.meta()
                                                 .name()
                                                 .equals(other.getMetadata().getName()))
+                        .looksUp(V1Secret.class, KeyReport::nameSecret)
                         .gauges(BackupGauges::of))
-                .reconcile(seen -> BackupReconciler.plan(seen, image));
+                .reconcile(seen -> BackupReconciler.plan(seen, image).and(KeyReport.checkSecret(seen)));
     }
 }

@@ -5,6 +5,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Selection;
@@ -22,11 +23,13 @@ import java.util.Optional;
  *
  * @param size the desired number of members; 1 if it is missing
  * @param json a manifest that can be applied: the labels and the spec as the user wrote them, with all fields
+ * @param clusterId etcd's, from the status, so only for reports; empty if it has none
  */
-record ClusterCopy(String namespace, String name, String uid, int size, String json, boolean platformIds) {
+record ClusterCopy(
+        String namespace, String name, String uid, int size, String json, boolean platformIds, String clusterId) {
     private static final TypeToken<Map<String, Object>> LEGACY = new TypeToken<>() {};
 
-    /** The clusters, without the fields that only the operator writes. */
+    /** The clusters, without the fields that change all the time. */
     static final Selection<DynamicKubernetesObject, ClusterCopy> SELECTION = Selection.of(
                     UntypedKind.of(EtcdCluster.GROUP + "/v1", "EtcdCluster", "etcdclusters"))
             .transform(ClusterCopy.class, cluster -> of(cluster.getRaw()));
@@ -54,7 +57,11 @@ record ClusterCopy(String namespace, String name, String uid, int size, String j
                 new GsonBuilder().disableHtmlEscaping().create().toJson(copy),
                 meta.has("uid")
                         && meta.get("annotations") instanceof JsonObject annotations
-                        && meta.get("uid").equals(annotations.get(PlatformIds.ANNOTATION)));
+                        && meta.get("uid").equals(annotations.get(PlatformIds.ANNOTATION)),
+                cluster.get("status") instanceof JsonObject status
+                                && status.get("clusterId") instanceof JsonPrimitive id
+                        ? id.getAsString()
+                        : "");
     }
 
     /** The encryption of the cluster; empty if it is in plain text. */

@@ -1,20 +1,46 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
+import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reports which keys the stored files need. Only the programs read the Secret and the store, so they tell. */
+/** Reports which keys the stored files need. Only the programs read the keys and the store, so they tell. */
 public final class KeyReport {
     private static final String CONDITION = "KeysAvailable";
     private static final String MISSING = "KeyMissing";
 
+    /** Secrets are not watched. */
+    private static final Duration AGAIN = Duration.ofMinutes(1);
+
     private KeyReport() {}
+
+    static Set<String> nameSecret(Observed<BackupSpec, BackupStatus> seen) {
+        var keys = seen.spec().encryption();
+        return keys == null || keys.problem("").isPresent() || seen.deleting() ? Set.of() : Set.of(keys.secret());
+    }
+
+    /** Reports a Secret that does not exist. The next Job would tell that too, but it may be days away. */
+    static Plan<BackupStatus> checkSecret(Observed<BackupSpec, BackupStatus> seen) {
+        var plan = Plan.<BackupStatus>withoutStatus();
+        return nameSecret(seen).stream()
+                .findFirst()
+                .filter(any -> seen.lookedUp(V1Secret.class).isEmpty())
+                .map(name -> "there is no Secret " + name
+                        + " in this namespace: create it, or correct spec.encryption.secret")
+                .map(message -> plan.condition(Condition.of(CONDITION, false, MISSING, message))
+                        .warningEvent(MISSING, message)
+                        .requeueAfter(AGAIN))
+                .orElse(plan);
+    }
 
     /** The keys in the result of a snapshot; null if nothing is encrypted. */
     static BackupStatus.@Nullable Keys read(ProgramResult.Stored stored) {

@@ -99,6 +99,11 @@ public record SnapshotSource(
                 + name + namespace + svc + ")(:[0-9]+)?/?");
     }
 
+    /** Tells whether the EtcdCluster reports this ID of etcd. A restore changes it. */
+    public boolean hasClusterId(String id) {
+        return resource.filter(cluster -> cluster.clusterId().equals(id)).isPresent();
+    }
+
     /** Tells whether it is an EtcdCluster that exists. */
     public boolean isManaged() {
         return resource.isPresent();

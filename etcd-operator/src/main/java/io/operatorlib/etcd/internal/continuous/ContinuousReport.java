@@ -20,7 +20,7 @@ import java.util.Optional;
  * Adds the state of the uploader to the report about the snapshots of a backup.
  *
  * <p><b>Guarantees.</b> The condition {@code Continuous} is true only if a pod with the declared settings has answered that the
- * store is up to date. Unless the backup is suspended, {@code Ready} is never better than that.
+ * store is up to date with the present etcd cluster. Unless the backup is suspended, {@code Ready} is never better than that.
  */
 record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> snapshots) {
     private static final String CONDITION = "Continuous";
@@ -71,7 +71,7 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
     private Plan<BackupStatus> silent(UploaderPod pod) {
         if (!pod.runs() && (!pod.trouble().isEmpty() || !isStarting(pod.madeAt()))) {
             return failed(
-                    "PodNotRunning",
+                    pod.reason(),
                     "the pod " + pod.name() + " does not run: "
                             + (pod.trouble().isEmpty()
                                     ? "kubectl describe pod " + pod.name() + " shows the cause"
@@ -99,12 +99,12 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
     }
 
     private Plan<BackupStatus> answered(UploaderState state) {
-        var known = Optional.of(state).filter(UploaderState::restorable);
+        var known = Optional.of(state).filter(any -> any.isRestorable(seen));
         var failure = state.failure();
         if (failure != null) {
             return notReady(failure.reason(), failure.message(), known);
         }
-        if (!state.restorable()) {
+        if (known.isEmpty()) {
             return pending("the uploader waits for a snapshot that the changes can follow");
         }
         if (state.lagSeconds() > 0) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The parts of an uploader's pod that the operator needs. The rest of it is not cached.
@@ -33,6 +34,7 @@ import java.util.Set;
  * @param address empty unless the program runs
  * @param leaving whether the pod is being deleted, or was evicted
  * @param trouble why it does not run; empty if nothing is wrong
+ * @param reason for a condition while it does not run: that with which the program has ended, if it has named one
  */
 record UploaderPod(
         String namespace,
@@ -41,7 +43,8 @@ record UploaderPod(
         Instant madeAt,
         String address,
         boolean leaving,
-        String trouble) {
+        String trouble,
+        String reason) {
     /** The label with the name of the Deployment. */
     static final String LABEL = EtcdCluster.GROUP + "/uploader";
 
@@ -72,14 +75,27 @@ record UploaderPod(
                 Objects.requireNonNullElse(meta.creationTimestamp(), Instant.EPOCH),
                 runs ? Objects.requireNonNullElse(status.getPodIP(), "") : "",
                 meta.deleting() || "Failed".equals(status.getPhase()) || "Succeeded".equals(status.getPhase()),
-                containers.problem(UploaderPod::describeEnd).orElse(""));
+                containers
+                        .problem(ended -> findFailure(ended)
+                                .map(ProgramResult.Failed::message)
+                                .orElse(""))
+                        .orElse(""),
+                containers.own().stream()
+                        .flatMap(own -> Stream.of(own.getState(), own.getLastState()))
+                        .filter(Objects::nonNull)
+                        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+                        .findFirst()
+                        .flatMap(UploaderPod::findFailure)
+                        .map(ProgramResult.Failed::reason)
+                        .filter(reason -> !reason.equals(ProgramResult.NO_RESULT))
+                        .orElse("PodNotRunning"));
     }
 
-    private static String describeEnd(V1ContainerStateTerminated ended) {
+    private static Optional<ProgramResult.Failed> findFailure(V1ContainerStateTerminated ended) {
         String message = ended.getMessage();
         return message != null && ProgramResult.read(message) instanceof ProgramResult.Failed failed
-                ? failed.message()
-                : "";
+                ? Optional.of(failed)
+                : Optional.empty();
     }
 
     /** The newest pod of a backup that is not leaving. */

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.continuous;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.BackupStatus;
+import io.operatorlib.etcd.internal.backup.SnapshotSource;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import java.time.Duration;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pod the name of the pod that was asked; empty if none runs
  * @param lagSeconds rounded down to whole minutes
- * @param restorable whether the store has a snapshot that its changes follow
+ * @param storedCluster the ID of the cluster that it watches; null until the store has a snapshot that the changes follow
  */
 record UploaderState(
         String pod,
         List<BackupStatus.Period> periods,
         long lagSeconds,
-        boolean restorable,
+        @Nullable String storedCluster,
         List<String> neededKeys,
         List<String> missingKeys,
         ProgramResult.@Nullable Failed failure) {
@@ -42,7 +43,7 @@ record UploaderState(
         return UploaderPod.findNewest(seen)
                 .filter(UploaderPod::runs)
                 .map(pod -> of(pod.name(), pod.ask(uploaders)))
-                .orElseGet(() -> new UploaderState("", List.of(), 0, false, List.of(), List.of(), null));
+                .orElseGet(() -> new UploaderState("", List.of(), 0, null, List.of(), List.of(), null));
     }
 
     private static UploaderState of(String pod, UploaderReport report) {
@@ -58,7 +59,7 @@ record UploaderState(
                                 period.toRevision()))
                         .toList(),
                 report.lagSeconds() - report.lagSeconds() % LAGGING.toSeconds(),
-                report.storedRevision() > 0,
+                report.storedRevision() > 0 ? report.clusterId() : null,
                 report.neededKeys(),
                 report.missingKeys(),
                 reason == null
@@ -72,10 +73,19 @@ record UploaderState(
         return time == null ? null : Instant.parse(time);
     }
 
+    /** False also if the answer is from before a restore, or if the uploader has not noticed that yet. */
+    boolean isRestorable(Observed<BackupSpec, BackupStatus> seen) {
+        return storedCluster != null && SnapshotSource.of(seen).hasClusterId(storedCluster);
+    }
+
     static Duration interval(Observed<BackupSpec, BackupStatus> seen) {
         return UploaderPod.findNewest(seen)
                 .filter(UploaderPod::runs)
-                .map(pod -> find(seen, pod).filter(UploaderState::restorable).isPresent() ? STEADY : AWAITED)
+                .map(pod -> find(seen, pod)
+                                .filter(state -> state.isRestorable(seen))
+                                .isPresent()
+                        ? STEADY
+                        : AWAITED)
                 .orElse(UNNEEDED);
     }
 

@@ -214,4 +214,41 @@ final class ContinuousBackupTest {
             backup.reports("Ready", "True");
         }
     }
+
+    @Test
+    void continuousIsFalseAfterARestoreUntilTheUploaderHasTheRestoredData() {
+        try (var sim = Sim.seeded(1)) {
+            var backup = BackedUpCluster.uploading(sim);
+            var cluster = backup.cluster();
+            long old = cluster.state().newest();
+            cluster.kubernetes().create(RESOURCES + "etcdrestores", """
+                    {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "back"},
+                     "spec": {"cluster": "db", "backup": "all"}}""");
+            backup.eventually(
+                    "the old member stops", () -> cluster.model().running(old).isEmpty());
+            cluster.model().uploaders().reads(false);
+            sim.pass(Duration.ofSeconds(2));
+
+            assertThat(backup.condition("Continuous")).startsWith("False Pending");
+            assertThat(backup.gauge("continuous.current")).contains(0.0);
+            cluster.model().uploaders().reads(true);
+            cluster.eventually(
+                    Duration.ofSeconds(10),
+                    "changes are stored again",
+                    () -> backup.condition("Continuous").startsWith("True"));
+        }
+    }
+
+    @Test
+    void keysAreUnavailableBeforeAnySnapshotWhileTheirSecretIsMissing() {
+        try (var sim = Sim.seeded(1)) {
+            var backup = BackedUpCluster.declare(BackedUpCluster.start(sim), "all");
+            backup.edit("{'encryption':{'secret':'typo'},'schedule':{'continuous':false}}");
+            backup.reports("KeysAvailable", "False KeyMissing: there is no Secret typo");
+
+            backup.cluster().kubernetes().create("/api/v1/namespaces/default/secrets", """
+                    {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "typo"}}""");
+            backup.reports("KeysAvailable", "none");
+        }
+    }
 }

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
 import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
 import io.operatorlib.etcd.internal.continuous.upload.FollowCommand;
+import io.operatorlib.etcd.internal.continuous.upload.Retention;
 import io.operatorlib.etcd.internal.snapshot.Arguments;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.FetchCommand;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.Security;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +81,9 @@ public final class SnapshotCommand {
      * @return the exit code of the program
      */
     public static int run(List<String> arguments) {
+        // members change their addresses, and Java would keep a name for 30 seconds and a failed lookup for 10
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         var out = System.out;
         System.setOut(System.err);
         var progress = new Progress();
@@ -143,7 +148,7 @@ public final class SnapshotCommand {
     private static JsonObject run(Arguments arguments, Progress progress) {
         progress.limit(arguments.timeout());
         return switch (arguments.command()) {
-            case "save" -> SaveCommand.run(arguments, progress);
+            case "save" -> SaveCommand.run(arguments, progress, Retention::deleteAbandoned);
             case "fetch" -> FetchCommand.run(arguments, progress);
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
             case "follow" -> FollowCommand.run(arguments, progress);

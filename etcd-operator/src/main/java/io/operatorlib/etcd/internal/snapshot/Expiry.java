@@ -23,11 +23,11 @@ public record Expiry(Duration age, boolean counted, List<String> spared) {
     /** Ends the name under which the data from before a restore is stored. No EtcdCluster has a dot in its name. */
     public static final String BEFORE_RESTORE = ".before-restore";
 
-    /** Deletes what has expired at the time of a new snapshot. */
-    void run(SnapshotStore store, Catalog.Snapshot saved) {
+    /** Deletes what has expired at the time of a new snapshot, and returns it. */
+    List<Catalog.Snapshot> run(SnapshotStore store, Catalog.Snapshot saved) {
         var last = saved.manifest();
         if (!last.verified()) {
-            return;
+            return List.of();
         }
         var folders = List.of(last.cluster(), last.cluster() + BEFORE_RESTORE);
         var written = new HashMap<String, Instant>();
@@ -42,6 +42,7 @@ public record Expiry(Duration age, boolean counted, List<String> spared) {
                 .filter(old -> written.getOrDefault(old.key(), Instant.MAX).isBefore(limit))
                 .toList();
         new Catalog(store, last.cluster()).deleteAll(expired);
+        return expired;
     }
 
     private Collection<Catalog.Snapshot> findLastOfEachCluster(List<Catalog.Snapshot> newestFirst, Manifest last) {

@@ -19,7 +19,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +57,13 @@ public final class SaveCommand {
         this.progress = progress;
     }
 
-    public static JsonObject run(Arguments arguments, Progress progress) {
+    /** Deletes the changes that only deleted snapshots of an owner led to. */
+    @FunctionalInterface
+    public interface ChangeRetention {
+        void apply(SnapshotStore store, Catalog.Snapshot saved, String owner);
+    }
+
+    public static JsonObject run(Arguments arguments, Progress progress, ChangeRetention changes) {
         String cluster = arguments.cluster();
         var keep = arguments.number("--keep");
         var maxAge = arguments.number("--max-age-days");
@@ -68,36 +77,50 @@ public final class SaveCommand {
             var saved = command.saveMakingRoom(resource);
             var result = saved.manifest().result(store, saved.key());
             // the snapshot itself is good, whatever fails from here on
-            command.deleteOld(new Catalog(store, cluster), saved, keep, maxAge, result);
+            var owners = command.deleteOld(new Catalog(store, cluster), saved, keep, maxAge, result);
             if (!encoding.keys().isEmpty()) {
                 command.reportKeys(saved.manifest(), result);
+            }
+            for (String owner : owners) {
+                try {
+                    changes.apply(store, saved, owner);
+                } catch (SnapshotException e) {
+                    warn(result, "old changes of " + owner + " were not deleted: " + e.getMessage());
+                    break;
+                }
             }
             return result;
         }
     }
 
-    private void deleteOld(
+    /** Returns the owners that have lost a snapshot. */
+    private Set<String> deleteOld(
             Catalog catalog, Catalog.Snapshot saved, OptionalInt keep, OptionalInt maxAge, JsonObject result) {
+        var owners = new TreeSet<String>();
         try {
             if (keep.isPresent()) {
                 var listing = catalog.list();
                 listing.passedOver().ifPresent(text -> warn(result, text));
-                catalog.prune(listing, saved, keep.getAsInt());
+                if (catalog.prune(listing, saved, keep.getAsInt()) > 0) {
+                    owners.add(owner());
+                }
             }
-            maxAge.ifPresent(days ->
-                    new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare")).run(store, saved));
+            maxAge.ifPresent(days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"))
+                    .run(store, saved)
+                    .forEach(old -> Optional.ofNullable(old.manifest().owner()).ifPresent(owners::add)));
             if (keep.isPresent() || maxAge.isPresent()) {
                 store.deletionWarning().ifPresent(text -> warn(result, text));
             }
         } catch (SnapshotException e) {
             result.addProperty("retentionFailure", e.getMessage());
-            return;
+            return owners;
         }
         try {
             catalog.deleteAbandoned(saved.manifest().time());
         } catch (SnapshotException e) {
             warn(result, "what interrupted uploads left was not deleted: " + e.getMessage());
         }
+        return owners;
     }
 
     private void reportKeys(Manifest saved, JsonObject result) {

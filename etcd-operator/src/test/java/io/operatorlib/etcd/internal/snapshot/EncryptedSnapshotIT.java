@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import io.operatorlib.etcd.EtcdOperator;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -106,6 +108,33 @@ final class EncryptedSnapshotIT {
             assertThat(restored.get("password").getKvs(0).getValue().toStringUtf8())
                     .isEqualTo(VALUE);
         }
+    }
+
+    @Test
+    void retentionDeletesTheChangesOfARemovedUploaderWithTheirSnapshot() throws IOException {
+        var oldest = save("--owner=shop/hourly");
+        String clusterId = Manifest.parse("manifest", Files.readAllBytes(Path.of(Manifest.keyOf(oldest.text("key")))))
+                .clusterId();
+        long revision = oldest.number("revision");
+        var own = storeSegment("shop/hourly", clusterId, revision);
+        var other = storeSegment("shop/other", clusterId, revision);
+        Files.writeString(own.resolveSibling("users.json"), "[]");
+        etcd.put("changed", "once");
+        etcd.put("changed", "twice");
+
+        save("--owner=shop/hourly", "--keep=2");
+        assertThat(own).exists();
+        save("--owner=shop/hourly", "--keep=2");
+        assertThat(own.getParent()).isEmptyDirectory();
+        assertThat(other).exists();
+    }
+
+    private Path storeSegment(String owner, String clusterId, long after) throws IOException {
+        var file = folder.resolve(
+                new Segment(Segment.folderOf("shop/db", owner), clusterId, after, after + 1, null, Instant.EPOCH, "")
+                        .key());
+        Files.createDirectories(file.getParent());
+        return Files.createFile(file);
     }
 
     @Test

@@ -83,7 +83,9 @@ public final class FollowCommand {
         var inventory = new Inventory(Segment.folderOf(arguments.cluster(), owner));
         Runnable snapshot = () -> {
             ofSnapshots.limit(arguments.timeout());
-            LOG.info("stored a snapshot result=" + SaveCommand.run(arguments.with("--extra", "true"), ofSnapshots));
+            // the keeper deletes the changes
+            var result = SaveCommand.run(arguments.with("--extra", "true"), ofSnapshots, (store, saved, of) -> {});
+            LOG.info("stored a snapshot result=" + result);
         };
         spool = new Spool(Path.of(System.getProperty("java.io.tmpdir")), Spool.MAX_BYTES, encodings);
         inspected = new GrpcSource(arguments.endpoints(), access, clock);

@@ -148,7 +148,8 @@ final class GrpcSource implements Source {
     public Source.Settings readSettings() {
         var status = readStatus();
         String users = member().call(channel -> new AuthClient(channel, MemberConnection.ANSWER).readVersion());
-        return new Source.Settings(clusterOf(status.getHeader()), users, status.getErrorsCount() > 0);
+        return new Source.Settings(
+                clusterOf(status.getHeader()), users, status.getErrorsCount() > 0, status.getVersion());
     }
 
     @Override
@@ -193,6 +194,18 @@ final class GrpcSource implements Source {
     @Override
     public void disconnect() {
         endpoints.forEach(this::close);
+        boolean wasGiven = given.contains(endpoints.get(0));
         Collections.rotate(endpoints, -1);
+        if (!wasGiven) {
+            // after a restore all known members are gone, and each would cost a timeout
+            int next = Iterables.indexOf(endpoints, given::contains);
+            endpoints.add(0, endpoints.remove(next));
+        }
+    }
+
+    @Override
+    public void forgetMembers() {
+        endpoints.forEach(this::close);
+        endpoints.retainAll(given);
     }
 }

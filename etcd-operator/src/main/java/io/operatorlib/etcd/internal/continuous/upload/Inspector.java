@@ -27,6 +27,7 @@ final class Inspector {
     private final Pause hashPause;
     private volatile Source.@Nullable Settings settings;
     private Source.@Nullable Position hashed;
+    private String followed = "";
     private int turn;
 
     Inspector(Source etcd, InstantSource clock) {
@@ -42,7 +43,11 @@ final class Inspector {
     }
 
     void step(Recording recording) {
-        if (!pause.isOver()) {
+        if (!followed.equals(recording.clusterId())) {
+            // after a restore, the first snapshot waits for this inspection
+            followed = recording.clusterId();
+            etcd.forgetMembers();
+        } else if (!pause.isOver()) {
             return;
         }
         try {

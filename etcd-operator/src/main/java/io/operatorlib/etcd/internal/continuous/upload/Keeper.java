@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
+import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
@@ -55,6 +56,7 @@ final class Keeper {
         GAP,
         USERS,
         KEYS,
+        DOWNGRADE,
         UNVERIFIED,
         SIZE
     }
@@ -134,11 +136,7 @@ final class Keeper {
                 .toList();
         inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), notes.readKeys(others));
         listing.passedOver().ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
-        // the newest file may be under way; an older one may get its manifest back
-        retentionIsDue = listing.unreadable().isEmpty()
-                && !own.isEmpty()
-                && listing.withoutManifest().stream()
-                        .allMatch(key -> key.compareTo(own.get(0).key()) > 0);
+        retentionIsDue = !own.isEmpty() && Retention.isCertain(listing, own.get(0));
     }
 
     /** A failure does not stop the backup. The next listing leads to another attempt. */
@@ -172,7 +170,7 @@ final class Keeper {
     /** Takes a snapshot if one is needed and allowed. It throws for as long as a needed one fails or cannot be taken. */
     void ensureSnapshot(Source.Position origin, Source.Settings settings, List<String> keys) {
         var users = List.of(settings.clusterId(), settings.users());
-        if (findCause(origin, users, keys).isEmpty()) {
+        if (findCause(origin, users, keys, settings.version()).isEmpty()) {
             snapshotFailure = null;
             return;
         }
@@ -184,13 +182,14 @@ final class Keeper {
         if (snapshotPause.isOver() || !snapshotsOf.equals(origin.clusterId())) {
             listNow(); // the schedule or another uploader may have taken one
             snapshotFailure = null;
-            findCause(origin, users, keys).ifPresent(cause -> takeSnapshot(cause, origin.clusterId(), users));
+            findCause(origin, users, keys, settings.version())
+                    .ifPresent(cause -> takeSnapshot(cause, origin.clusterId(), users));
         } else if (snapshotFailure != null) {
             throw snapshotFailure;
         }
     }
 
-    private Optional<Cause> findCause(Source.Position origin, List<String> users, List<String> keys) {
+    private Optional<Cause> findCause(Source.Position origin, List<String> users, List<String> keys, String version) {
         if (inventory.hasGap(origin)) {
             return Optional.of(Cause.GAP);
         }
@@ -200,10 +199,13 @@ final class Keeper {
         if (inventory.needsOtherKeys(origin.clusterId(), keys)) {
             return Optional.of(Cause.KEYS);
         }
-        long unverified = inventory.snapshots().stream()
+        var snapshots = inventory.snapshots().stream()
                 .filter(any -> any.clusterId().equals(origin.clusterId()))
-                .takeWhile(any -> !any.verified())
-                .count();
+                .toList();
+        if (!snapshots.isEmpty() && parseMinor(snapshots.get(0).version()) > parseMinor(version)) {
+            return Optional.of(Cause.DOWNGRADE); // etcd restores no snapshot of a newer version
+        }
+        long unverified = snapshots.stream().takeWhile(any -> !any.verified()).count();
         if (unverified > 0 && unverified < MAX_UNVERIFIED) {
             return Optional.of(Cause.UNVERIFIED);
         }
@@ -211,6 +213,10 @@ final class Keeper {
                         || inventory.countSinceLastSnapshot() > MAX_REPLAY_SEGMENTS
                 ? Optional.of(Cause.SIZE)
                 : Optional.empty();
+    }
+
+    private static int parseMinor(String version) {
+        return EtcdRelease.parse(version).map(EtcdRelease::minor).orElse(0);
     }
 
     private void takeSnapshot(Cause cause, String clusterId, List<String> users) {

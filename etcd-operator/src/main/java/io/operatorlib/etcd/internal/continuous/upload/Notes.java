@@ -52,6 +52,11 @@ record Notes(SnapshotStore store, String folder) {
         store.delete(keysFile(since));
     }
 
+    void deleteAll() {
+        readKeys(store.list(folder)).keySet().forEach(this::deleteKeys);
+        store.delete(usersFile());
+    }
+
     List<String> readUsers() {
         return read(usersFile()).orElse(List.of());
     }

@@ -2,17 +2,57 @@ package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Chooses the segments that no kept snapshot precedes, or that are too many. A chain only ever loses its beginning, up to a snapshot. */
-final class Retention {
+public final class Retention {
     /** A week of constant writes. The uploader and a restore have the names of all segments in memory. */
     static final int MAX_SEGMENTS = 125_000;
 
+    /** An uploader stores a segment each minute. After this time without one, it is not there to delete any. */
+    private static final Duration ABANDONED = Duration.ofMinutes(10);
+
     private Retention() {}
+
+    /** Whether no snapshot can be missing in a listing. A later file may be under way; an older one may get its manifest back. */
+    static boolean isCertain(Catalog.Listing listing, Catalog.Snapshot newest) {
+        return listing.unreadable().isEmpty()
+                && listing.withoutManifest().stream().allMatch(key -> key.compareTo(newest.key()) > 0);
+    }
+
+    /** Deletes the segments of a backup without an uploader that none of its snapshots precedes, and with the last one the notes. */
+    public static void deleteAbandoned(SnapshotStore store, Catalog.Snapshot saved, String owner) {
+        String cluster = saved.manifest().cluster();
+        var notes = new Notes(store, Segment.folderOf(cluster, owner));
+        var segments = new ArrayList<Segment>();
+        store.scan(notes.folder(), item -> Segment.parse(item.key()).ifPresent(segments::add));
+        var recent = saved.manifest().time().minus(ABANDONED);
+        if (segments.isEmpty() || segments.stream().anyMatch(any -> any.until().isAfter(recent))) {
+            return;
+        }
+        var listing = new Catalog(store, cluster).list();
+        if (listing.snapshots().isEmpty() || !isCertain(listing, saved)) {
+            return;
+        }
+        var bases = listing.snapshots().stream()
+                .map(Catalog.Snapshot::manifest)
+                .filter(any -> any.owner() != null
+                        && Segment.folderOf(cluster, any.owner()).equals(notes.folder()))
+                .toList();
+        var expired = findWithoutBase(bases, segments).toList();
+        expired.forEach(segment -> store.delete(segment.key()));
+        if (expired.size() == segments.size()) {
+            notes.deleteAll();
+        }
+    }
 
     /** @param present the ID of the living cluster. Without a snapshot of it, the listing may be wrong, and nothing expires. */
     static List<Segment> findExpired(List<Manifest> snapshots, List<Segment> segments, String present) {
@@ -33,11 +73,15 @@ final class Retention {
         var bases =
                 snapshots.stream().filter(any -> !any.time().isBefore(oldest)).toList();
         // a later segment may be another uploader's, whose snapshot is under way
-        return segments.stream()
+        return findWithoutBase(bases, segments)
                 .filter(segment -> segment.until().isBefore(newest.get()))
-                .filter(segment -> bases.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
-                .sorted(Comparator.comparing(Segment::until))
                 .toList();
+    }
+
+    private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments) {
+        return segments.stream()
+                .filter(segment -> bases.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
+                .sorted(Comparator.comparing(Segment::until));
     }
 
     /** An idle cluster stays at one revision, so there the time decides. A segment stays until its successor is surely stored. */

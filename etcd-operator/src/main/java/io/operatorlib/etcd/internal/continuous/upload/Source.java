@@ -18,7 +18,7 @@ interface Source {
     record Voter(long id, boolean available, boolean leader) {}
 
     /** @param users changes with each change of users or roles, and when authentication is turned on or off */
-    record Settings(String clusterId, String users, boolean alarm) {}
+    record Settings(String clusterId, String users, boolean alarm, String version) {}
 
     /** A hash of a member of this cluster. */
     record Proof(String clusterId, LogEntry.Hash hash) {}
@@ -63,4 +63,7 @@ interface Source {
 
     /** Closes all connections. The next call goes to another member, and reads the certificates again. */
     void disconnect();
+
+    /** Closes all connections. The next call goes to a given endpoint, and to no member of a replaced cluster. */
+    void forgetMembers();
 }

@@ -22,6 +22,7 @@ final class FakeEtcd implements Source {
     long largeRevision;
     boolean sendsFragments;
     String users = "off";
+    String version = "3.6.0";
     boolean alarm;
     boolean down;
     boolean watchIsSilent;
@@ -120,7 +121,7 @@ final class FakeEtcd implements Source {
 
     @Override
     public Source.Settings readSettings() {
-        return new Source.Settings(clusterId, users, alarm);
+        return new Source.Settings(clusterId, users, alarm, version);
     }
 
     @Override
@@ -137,4 +138,7 @@ final class FakeEtcd implements Source {
 
     @Override
     public void disconnect() {}
+
+    @Override
+    public void forgetMembers() {}
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
@@ -98,6 +99,22 @@ final class RetentionTest {
         rig.idle(20);
 
         assertThat(rig.segments()).extracting(Segment::clusterId).containsOnly("b2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no doubt", "running uploader", "lost manifest"})
+    void aJobDeletesTheSegmentsOfDeletedSnapshotsOnlyWithoutADoubt(String doubt) {
+        rig.now = rig.now.plusSeconds(doubt.equals("running uploader") ? 60 : 3600);
+        rig.takeSnapshot();
+        rig.store.delete(Manifest.keyOf(rig.snapshots.get(0)));
+        if (!doubt.equals("lost manifest")) {
+            rig.deleteSnapshot(0);
+        }
+
+        Retention.deleteAbandoned(
+                rig.store, new Catalog(rig.store, "shop/db").list().snapshots().get(0), "shop/hourly");
+
+        assertThat(rig.segments().get(0).after()).isEqualTo(doubt.equals("no doubt") ? 21 : 1);
     }
 
     @Test

@@ -84,7 +84,7 @@ final class UploaderRig implements AutoCloseable {
                 "revision",
                 etcd.revision,
                 "version",
-                "3.6.0",
+                etcd.version,
                 "verified",
                 snapshotsAreVerified,
                 "owner",

@@ -236,6 +236,25 @@ final class UploaderTest {
     }
 
     @Test
+    void aRestoredClusterGetsItsSnapshotWithoutWaitingForTheNextInspection() {
+        etcd.clusterId = "b2";
+        rig.idle(1);
+
+        assertThat(rig.snapshots).hasSize(2);
+    }
+
+    @Test
+    void aDowngradeCausesOneSnapshotAndAnUpgradeNone() {
+        etcd.version = "3.7.0";
+        rig.write(60);
+        assertThat(rig.snapshots).hasSize(1);
+
+        etcd.version = "3.5.21";
+        rig.write(60);
+        assertThat(rig.snapshots).hasSize(2);
+    }
+
+    @Test
     void aRevisionThatGoesBackIsNotAppendedToTheStoredHistory() {
         rig.write(10);
         etcd.revision = 3;

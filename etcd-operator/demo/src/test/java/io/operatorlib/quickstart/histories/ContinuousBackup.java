@@ -86,8 +86,8 @@ final class ContinuousBackup {
     }
 
     /** The first segments may be stored before the snapshot that they follow. */
-    private boolean hasSnapshot(String clusterId) {
-        return manifests().anyMatch(key -> read(key).contains(clusterId));
+    boolean hasSnapshot(String clusterIdOrVersion) {
+        return manifests().anyMatch(key -> read(key).contains(clusterIdOrVersion));
     }
 
     String read(String key) {

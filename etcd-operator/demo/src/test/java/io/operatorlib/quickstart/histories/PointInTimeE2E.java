@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Restores from an encrypted continuous backup, with real etcd and a real S3 server. Disasters measure real time, so they run only
+ * Restores from an encrypted continuous backup, with real etcd and a real S3 server. Disasters and changes of the version take long, so they run only
  * with the property {@code operatorlib.continuous.whole}, which the nightly profile sets.
  */
 @ExtendWith(Installation.Resolver.class)
@@ -39,6 +39,7 @@ final class PointInTimeE2E {
     private static final Site.Security PLAIN = new Site.Security(false, false);
     private static final AtomicInteger NAMESPACES = new AtomicInteger();
     private static final String PREFIX = "/confidential/";
+    private static final String VOLUMES = ", storage: {persistent: {size: 1Gi, retention: Delete}}";
     private static final long TTL = 86_400;
 
     private final Installation installation;
@@ -139,8 +140,7 @@ final class PointInTimeE2E {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("disasters")
     void theLossOfAllMembersAndVolumesCostsAtMostFifteenSeconds(boolean everything) {
-        String volumes = ", storage: {persistent: {size: 1Gi, retention: Delete}}";
-        create(3, volumes);
+        create(3, VOLUMES);
         backup.start(", compression: gzip");
         backup.awaitStored(1);
         var members = site.members();
@@ -156,7 +156,7 @@ final class PointInTimeE2E {
         if (everything) {
             site.delete("EtcdBackup", backup.name);
             site.delete("EtcdCluster", "db");
-            create(3, volumes + ", restoreFrom: {" + backup.source() + ", to: {latest: true}}");
+            create(3, VOLUMES + ", restoreFrom: {" + backup.source() + ", to: {latest: true}}");
         } else {
             restore("latest", "backup: continuous, to: {latest: true}", "Restored");
         }
@@ -170,6 +170,61 @@ final class PointInTimeE2E {
                 : Duration.between(acknowledged.get(kept.size()), end);
         System.out.println("restored " + kept.size() + " of " + acknowledged.size() + " writes, lost " + lost);
         assertThat(lost).isLessThanOrEqualTo(Duration.ofSeconds(15));
+    }
+
+    static List<Integer> otherVersions() {
+        return WHOLE ? List.of(7, 5) : List.of();
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherVersions")
+    void theLatestChangesAreRestoredAfterAnUpgradeOrADowngrade(int minor) {
+        create(1, VOLUMES);
+        backup.start("");
+        backup.awaitStored(put("before", 0));
+        String version = installation.versions.get(minor);
+        site.admin.edit("db", "{\"version\":\"" + version + "\"}");
+        site.awaitAtRest("db", 1, PLAIN);
+        assertThat(Json.text(site.get("EtcdCluster", "db"), "status", "version"))
+                .isEqualTo(version);
+        Await.until("a snapshot that this version reads", () -> minor > 6 || backup.hasSnapshot(version));
+        backup.awaitStored(put("after", 0));
+        var entries = readEntries();
+
+        restore("latest", "backup: continuous, to: {latest: true}", "Restored");
+        assertThat(readEntries()).hasSize(2).isEqualTo(entries);
+    }
+
+    static List<String> recoveries() {
+        return WHOLE ? List.of("bestVolume: true") : List.of();
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("recoveries")
+    void changesFromBeforeAndAfterAQuorumRecoveryAreRestored(String recovery) {
+        create(3, VOLUMES);
+        backup.start("");
+        backup.awaitStored(1);
+        long before = put("before", 0);
+        var earlier = readEntries();
+        backup.awaitStored(before);
+        var lost = site.members().subList(0, 2);
+        lost.stream().map(EtcdAdmin::process).toList().forEach(ProcessHandle::destroyForcibly);
+        lost.forEach(site.admin::loseData);
+        Await.until(
+                "the quorum is lost",
+                () -> site.ready("EtcdCluster", "db").toString().contains("QuorumLost"));
+        site.admin.resize("db", 1);
+        restore("recovery", recovery, "Restored");
+        var recovered = Instant.now();
+        backup.awaitStored(put("after", 0));
+        System.out.println("changes were stored again after " + Duration.between(recovered, Instant.now()));
+        var later = readEntries();
+
+        restore("latest", "backup: continuous, to: {latest: true}", "Restored");
+        assertThat(readEntries()).hasSize(2).isEqualTo(later);
+        restore("earlier", "backup: continuous, to: {revision: " + before + "}", "Restored");
+        assertThat(readEntries()).isEqualTo(earlier);
     }
 
     private List<ProcessHandle> findUploader() {

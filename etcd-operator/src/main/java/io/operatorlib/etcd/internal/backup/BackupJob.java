@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import java.time.Instant;
@@ -37,6 +38,9 @@ record BackupJob(
         @Nullable String failure,
         @Nullable V1PodTemplateSpec template) {
 
+    /** On a Job that was ended after its snapshot: the termination message of its pod. */
+    static final String RESULT = EtcdCluster.GROUP + "/result";
+
     static final Selection<V1Job, BackupJob> SELECTION = Selection.of(V1Job.class)
             .withLabel(BackupNames.APP, BackupNames.BACKUPS)
             .transform(BackupJob.class, BackupJob::of);
@@ -45,7 +49,7 @@ record BackupJob(
         var meta = Objects.requireNonNullElseGet(job.getMetadata(), V1ObjectMeta::new);
         var status = Objects.requireNonNullElseGet(job.getStatus(), V1JobStatus::new);
         OffsetDateTime made = meta.getCreationTimestamp();
-        boolean ended = BackupNames.map(meta.getAnnotations()).containsKey(LingeringSidecars.RESULT);
+        boolean ended = BackupNames.map(meta.getAnnotations()).containsKey(RESULT);
         return new BackupJob(
                 Objects.requireNonNullElse(meta.getNamespace(), ""),
                 Objects.requireNonNullElse(meta.getName(), ""),
@@ -83,7 +87,7 @@ record BackupJob(
 
     /** The result of a Job whose pod the operator has ended; empty if the pods have the results. */
     Optional<ProgramResult> result() {
-        return Optional.ofNullable(annotations.get(LingeringSidecars.RESULT)).map(ProgramResult::read);
+        return Optional.ofNullable(annotations.get(RESULT)).map(ProgramResult::read);
     }
 
     boolean requested() {

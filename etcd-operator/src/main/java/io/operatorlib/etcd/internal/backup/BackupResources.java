@@ -255,7 +255,7 @@ public final class BackupResources {
         return new V1Container()
                 .name(name)
                 .image(image)
-                .args(arguments.stream().map(BackupResources::literal).toList())
+                .args(arguments.stream().map(SnapshotAccess::escape).toList())
                 // Java reads arguments, variables and the names of files as ASCII without this
                 .addEnvItem(new V1EnvVar().name("LC_CTYPE").value("C.UTF-8"))
                 // the image limits Java to its fast compiler, with which hashes and TLS take twice the time
@@ -263,11 +263,6 @@ public final class BackupResources {
                 .terminationMessagePolicy("FallbackToLogsOnError")
                 .securityContext(Pods.restrictedContainer())
                 .addVolumeMountsItem(new V1VolumeMount().name(SCRATCH).mountPath("/tmp"));
-    }
-
-    /** Keeps the kubelet from replacing {@code $(NAME)} with the value of a variable, which may be a password. */
-    static String literal(String text) {
-        return text.replace("$", "$$");
     }
 
     private List<String> arguments(String command, SnapshotAccess access, List<String> retention) {

@@ -45,7 +45,7 @@ public record ClientCertificate(String secret, Files files, String cluster, Stri
     }
 
     private static V1EnvVar variable(String name, String file) {
-        return new V1EnvVar().name(name).value(BackupResources.literal(MOUNT + file));
+        return new V1EnvVar().name(name).value(SnapshotAccess.escape(MOUNT + file));
     }
 
     /** The volume that {@link #mount} needs in the pod. */

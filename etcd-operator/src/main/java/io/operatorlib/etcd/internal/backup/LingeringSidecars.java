@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.backup;
 
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import java.time.Duration;
 import java.util.Map;
@@ -16,8 +15,6 @@ import java.util.Map;
  * to the Job.
  */
 final class LingeringSidecars {
-    /** On a Job that was ended after its snapshot: the termination message of its pod. */
-    static final String RESULT = EtcdCluster.GROUP + "/result";
 
     /** Lets a sidecar end by itself. If it then fails, the Job would make another pod after ten seconds. */
     private static final Duration GRACE = Duration.ofSeconds(5);
@@ -40,7 +37,7 @@ final class LingeringSidecars {
             if (seen.now().isBefore(due)) {
                 plan = plan.and(Plan.<BackupStatus>withoutStatus().requeueAfter(Duration.between(seen.now(), due)));
             } else if (ProgramResult.read(pod.message()) instanceof ProgramResult.Stored) {
-                var result = Map.of("annotations", Map.of(RESULT, pod.message()));
+                var result = Map.of("annotations", Map.of(BackupJob.RESULT, pod.message()));
                 plan = plan.patch(job.get().named(), Map.of("metadata", result, "spec", AT_ONCE));
             } else if (!outlived.ending()) {
                 plan = plan.patch(pod.named(), Map.of("spec", AT_ONCE));

@@ -275,7 +275,7 @@ public record SnapshotAccess(
                     .addEnvItem(new V1EnvVar().name("AWS_CONFIG_FILE").value(CREDENTIALS_MOUNT + "/config"));
         }
         container
-                .addEnvItem(new V1EnvVar().name("STORE_SECRET").value(BackupResources.literal(secret)))
+                .addEnvItem(new V1EnvVar().name("STORE_SECRET").value(escape(secret)))
                 .addEnvItem(new V1EnvVar().name("STORE_SECRET_DIR").value(CREDENTIALS_MOUNT))
                 .addVolumeMountsItem(new V1VolumeMount()
                         .name(CREDENTIALS)
@@ -324,5 +324,10 @@ public record SnapshotAccess(
 
     private String secret() {
         return store == null || store.secret() == null ? "" : store.secret();
+    }
+
+    /** Keeps the kubelet from replacing {@code $(NAME)} with the value of a variable, which may be a password. */
+    static String escape(String text) {
+        return text.replace("$", "$$");
     }
 }

@@ -128,7 +128,9 @@ public final class RestoreSteps {
         var request = target.openRequests()
                 .filter(any -> seen.now().isBefore(any.expiresAt()))
                 .findFirst();
-        var choice = request.flatMap(any -> SourceChoice.of(target, any));
+        var choice = request.flatMap(any -> any.spec().isFromBestVolume()
+                ? Optional.<SourceChoice>of(new RecoveryChoice(target, any))
+                : UndoChoice.of(target, any));
         var upkeep = target.deleteLeftovers(choice.map(SourceChoice::readers).orElse(List.of()))
                 .and(completeRecord())
                 .and(target.refuseOtherIds());

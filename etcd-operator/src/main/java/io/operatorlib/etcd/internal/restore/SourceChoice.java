@@ -4,18 +4,11 @@ import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Finds the data for a restore that does not name it. Nothing is stored until the restore begins. */
 interface SourceChoice {
-    /** Empty if the request names its data. */
-    static Optional<SourceChoice> of(RestoreTarget target, RestoreRequest request) {
-        return request.spec().isFromBestVolume()
-                ? Optional.of(new RecoveryChoice(target, request))
-                : UndoChoice.of(target, request);
-    }
 
     /** The names of the pods that read the volumes. */
     List<String> readers();

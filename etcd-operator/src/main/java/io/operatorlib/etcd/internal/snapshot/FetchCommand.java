@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
-import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
 import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
@@ -208,7 +207,7 @@ public final class FetchCommand {
         String url = store.url(key);
         result.addProperty("key", Target.parse(url).path());
         result.addProperty("url", url);
-        result.addProperty("revision", revision(into, index, url));
+        result.addProperty("revision", MemberFetch.readRevision(into, index, url));
         result.addProperty("verified", false);
         return result;
     }
@@ -265,18 +264,6 @@ public final class FetchCommand {
             return new int[] {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
             throw Arguments.usage("not a version such as 3.6: \"" + version + "\"");
-        }
-    }
-
-    /** The revision of a snapshot that has no manifest. */
-    public static long revision(Path file, PageIndex index, String what) {
-        var folder = new FolderStore(Objects.requireNonNull(file.getParent()));
-        try {
-            return KeyTree.read(index, (at, length) -> folder.read(String.valueOf(file.getFileName()), at, length))
-                    .revision();
-        } catch (ContentException e) {
-            throw new SnapshotException(
-                    Reason.NotASnapshot, what + " is not a database of etcd: it " + e.getMessage(), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
+import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
 import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
@@ -33,12 +34,24 @@ final class MemberFetch {
                     "key", "the member " + member.endpoint().getHost().replaceFirst("[.].*", ""));
             result.addProperty("sizeBytes", digest.size());
             result.addProperty("version", member.status().getVersion());
-            result.addProperty("revision", FetchCommand.revision(into, index, "what the member sent"));
+            result.addProperty("revision", readRevision(into, index, "what the member sent"));
             result.addProperty("verified", false);
             return result;
         } catch (ContentException e) {
             throw new SnapshotException(
                     Reason.NotASnapshot, "what the member sent is not a database of etcd: it " + e.getMessage(), e);
+        }
+    }
+
+    /** The revision of a snapshot that has no manifest. */
+    static long readRevision(Path file, PageIndex index, String what) {
+        var folder = new FolderStore(Objects.requireNonNull(file.getParent()));
+        try {
+            return KeyTree.read(index, (at, length) -> folder.read(String.valueOf(file.getFileName()), at, length))
+                    .revision();
+        } catch (ContentException e) {
+            throw new SnapshotException(
+                    Reason.NotASnapshot, what + " is not a database of etcd: it " + e.getMessage(), e);
         }
     }
 }

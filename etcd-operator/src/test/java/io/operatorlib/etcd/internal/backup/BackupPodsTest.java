@@ -202,7 +202,7 @@ final class BackupPodsTest {
 
         job.getMetadata()
                 .annotations(new TreeMap<>(job.getMetadata().getAnnotations()))
-                .putAnnotationsItem(LingeringSidecars.RESULT, BackupFixture.STORED);
+                .putAnnotationsItem(BackupJob.RESULT, BackupFixture.STORED);
         backup.job(job, "Failed").pods.clear();
         assertThat(backup.ready()).startsWith("True SnapshotStored: the last snapshot is etcd/ns/db/");
         assertThat(backup.plan().steps()).isEmpty();

@@ -9,7 +9,6 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Channel;
@@ -60,10 +59,6 @@ final class GrpcSource implements Source {
         this.clock = clock;
     }
 
-    static String clusterOf(ResponseHeader header) {
-        return Long.toHexString(header.getClusterId());
-    }
-
     private MemberConnection connect(URI endpoint) {
         return connections.computeIfAbsent(endpoint, url -> new MemberConnection(url, access));
     }
@@ -76,11 +71,11 @@ final class GrpcSource implements Source {
     public Source.Position readPosition() {
         boolean first = connections.isEmpty();
         var header = member().readWithQuorum();
-        if (!clusterOf(header).equals(clusterId) && !given.contains(member().endpoint())) {
+        if (!MemberConnection.clusterOf(header).equals(clusterId) && !given.contains(member().endpoint())) {
             throw new SnapshotException(
                     Reason.EtcdUnreachable, member().endpoint() + " now belongs to another cluster");
         }
-        clusterId = clusterOf(header);
+        clusterId = MemberConnection.clusterOf(header);
         if (first) {
             discoverVoters();
         }
@@ -149,7 +144,10 @@ final class GrpcSource implements Source {
         var status = readStatus();
         String users = member().call(channel -> new AuthClient(channel, MemberConnection.ANSWER).readVersion());
         return new Source.Settings(
-                clusterOf(status.getHeader()), users, status.getErrorsCount() > 0, status.getVersion());
+                MemberConnection.clusterOf(status.getHeader()),
+                users,
+                status.getErrorsCount() > 0,
+                status.getVersion());
     }
 
     @Override
@@ -162,7 +160,7 @@ final class GrpcSource implements Source {
             }
             try {
                 var header = connect(endpoint).readWithQuorum();
-                if (clusterOf(header).equals(clusterId)) {
+                if (MemberConnection.clusterOf(header).equals(clusterId)) {
                     available.putIfAbsent(header.getMemberId(), connect(endpoint));
                 }
             } catch (SnapshotException e) {
@@ -183,7 +181,7 @@ final class GrpcSource implements Source {
                         .hashKV(HashKVRequest.getDefaultInstance()));
         var header = answer.getHeader();
         return new Source.Proof(
-                clusterOf(header),
+                MemberConnection.clusterOf(header),
                 new LogEntry.Hash(header.getRevision(), answer.getCompactRevision(), answer.getHash()));
     }
 

@@ -168,7 +168,7 @@ final class GrpcWatch extends ClientCall.Listener<byte[]> implements Source.Chan
 
     private void readHead(WatchResponse response) {
         fragment = response.getUnknownFields().hasField(IS_FRAGMENT);
-        if (!GrpcSource.clusterOf(response.getHeader()).equals(clusterId)) {
+        if (!MemberConnection.clusterOf(response.getHeader()).equals(clusterId)) {
             throw explain.apply(Status.UNAVAILABLE);
         }
         if (response.getCompactRevision() != 0) {

@@ -104,4 +104,8 @@ final class MemberConnection implements AutoCloseable {
     public void close() {
         channel.shutdownNow();
     }
+
+    static String clusterOf(ResponseHeader header) {
+        return Long.toHexString(header.getClusterId());
+    }
 }

@@ -11,6 +11,9 @@ final class Attempts {
     /** For the agent on the node, which needs some seconds to learn of a new pod. The pauses add up to six seconds. */
     static final int OF_AGENT = 6;
 
+    static final int TOO_MANY = 429;
+    static final int SERVER_ERROR = 500;
+
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
 
     private final int most;
@@ -22,7 +25,7 @@ final class Attempts {
 
     /** Tells whether a request that got this HTTP status may succeed later. */
     static boolean isTransient(int status) {
-        return status >= StoreErrors.SERVER_ERROR || status == StoreErrors.TOO_MANY;
+        return status >= SERVER_ERROR || status == TOO_MANY;
     }
 
     /** Pauses after a failure, twice as long as before; false if that was the last attempt. */

@@ -67,8 +67,8 @@ final class S3Store implements SnapshotStore {
         }
         var details = Optional.ofNullable(answer.awsErrorDetails());
         return errors.refused(
-                answer.isThrottlingException() && answer.statusCode() < StoreErrors.SERVER_ERROR
-                        ? StoreErrors.TOO_MANY
+                answer.isThrottlingException() && answer.statusCode() < Attempts.SERVER_ERROR
+                        ? Attempts.TOO_MANY
                         : answer.statusCode(),
                 details.map(AwsErrorDetails::errorCode).orElse(null),
                 details.map(AwsErrorDetails::errorMessage).orElse(null));

@@ -49,8 +49,6 @@ record StoreErrors(String bucket, String where, StoreHttp http, String addressAd
     static final int FORBIDDEN = 403;
     static final int NOT_FOUND = 404;
     private static final int PROXY_LOGIN = 407;
-    static final int TOO_MANY = 429;
-    static final int SERVER_ERROR = 500;
     private static final int INSUFFICIENT_STORAGE = 507;
 
     /** A condition has room for a sentence of the store, not for a page. */

@@ -71,11 +71,11 @@ record BackupPod(
                 end.isPresent() ? "" : containers.problem(ended -> "").orElse(""),
                 Objects.requireNonNullElse(meta.getUid(), ""),
                 end.filter(any -> containers.sidecars().findAny().isPresent())
-                        .flatMap(ended -> outlived(pod, meta, ended))
+                        .flatMap(ended -> findOutlived(pod, meta, ended))
                         .orElse(null));
     }
 
-    private static Optional<Outlived> outlived(V1Pod pod, V1ObjectMeta meta, V1ContainerStateTerminated ended) {
+    private static Optional<Outlived> findOutlived(V1Pod pod, V1ObjectMeta meta, V1ContainerStateTerminated ended) {
         String phase = Objects.requireNonNull(pod.getStatus()).getPhase();
         Long deadline = pod.getSpec() == null ? null : pod.getSpec().getActiveDeadlineSeconds();
         OffsetDateTime finished = ended.getFinishedAt();

@@ -50,11 +50,11 @@ public final class BackupReconciler {
         var first = PlainTextGuard.endPlainSchedule(seen).or(() -> PlainTextGuard.lift(seen));
         if (first.isPresent()) {
             return new BackupReport(seen, List.of(), Optional.empty())
-                    .waiting("the encryption is being changed")
+                    .reportWait("the encryption is being changed")
                     .and(first.get());
         }
         var known = image.in(seen);
-        var plan = LingeringSidecars.ended(seen, new BackupReconciler(seen, known.orElse("")).plan(known.isEmpty()));
+        var plan = LingeringSidecars.end(seen, new BackupReconciler(seen, known.orElse("")).plan(known.isEmpty()));
         // a Job that is being replaced needs no diagnosis
         return plan.steps().stream().noneMatch(Step.Delete.class::isInstance)
                 ? plan.and(new BackupReport(seen, seen.watched(BackupJob.class), Optional.empty()).probe())
@@ -65,28 +65,31 @@ public final class BackupReconciler {
         var requested = new RequestedSnapshots(seen, source, resources);
         var problem = BackupCheck.problem(seen.spec(), source);
         if (problem.isPresent()) {
-            return requested.refused(
-                    report(jobs, Optional.empty()).blocked("SpecInvalid", problem.get()), problem.get());
+            return requested.refuse(
+                    report(jobs, Optional.empty()).reportBlock("SpecInvalid", problem.get()), problem.get());
         }
         if (withoutImage) {
-            return requested.refused(
-                    report(jobs, Optional.empty()).blocked("OperatorImageUnknown", OperatorImage.UNKNOWN),
+            return requested.refuse(
+                    report(jobs, Optional.empty()).reportBlock("OperatorImageUnknown", OperatorImage.UNKNOWN),
                     OperatorImage.UNKNOWN);
         }
-        return requested.taken(
-                seen.spec().schedule() == null ? once() : scheduled(seen.spec().schedule()), this::prepared);
+        return requested.take(
+                seen.spec().schedule() == null
+                        ? planOnce()
+                        : planSchedule(seen.spec().schedule()),
+                this::prepare);
     }
 
     private BackupReport report(List<BackupJob> concerned, Optional<String> cron) {
         return new BackupReport(seen, concerned, cron);
     }
 
-    private Plan<BackupStatus> once() {
+    private Plan<BackupStatus> planOnce() {
         String name = BackupNames.job(seen.meta(), GSON.toJson(seen.spec()));
         var current = jobs.stream().filter(job -> job.name().equals(name)).toList();
         var report = report(current, Optional.empty());
         if (current.isEmpty() && source.hibernated()) {
-            return report.blocked(
+            return report.reportBlock(
                     BackupReport.HIBERNATED, "the cluster " + source.name() + " has no members: set its size");
         }
         if (current.isEmpty() && source.isStarting()) {
@@ -99,7 +102,7 @@ public final class BackupReconciler {
         for (var job : jobs) {
             plan = job.name().equals(name) || job.terminating() ? plan : plan.delete(job.named());
         }
-        return current.isEmpty() ? prepared(plan).create(resources.job(name)) : plan;
+        return current.isEmpty() ? prepare(plan).create(resources.job(name)) : plan;
     }
 
     /**
@@ -110,11 +113,11 @@ public final class BackupReconciler {
         String name = BackupNames.job(seen.meta(), "trial " + GSON.toJson(seen.spec()));
         var trial = jobs.stream().filter(job -> job.name().equals(name)).findFirst();
         var waiting = report(List.of(), Optional.empty())
-                .waiting("the snapshot begins when the cluster " + source.name() + " has voting members");
+                .reportWait("the snapshot begins when the cluster " + source.name() + " has voting members");
         if (trial.isEmpty()) {
             return seen.watched(MemberEncryption.class).isEmpty()
                     ? waiting
-                    : prepared(waiting).create(resources.trialJob(name));
+                    : prepare(waiting).create(resources.trialJob(name));
         }
         boolean admitted = seen.watched(BackupPod.class).stream()
                 .anyMatch(pod -> pod.job().equals(trial.get().uid()));
@@ -123,7 +126,7 @@ public final class BackupReconciler {
                 : report(List.of(trial.get()), Optional.empty()).plan(Optional.empty());
     }
 
-    private Plan<BackupStatus> scheduled(BackupSpec.Schedule schedule) {
+    private Plan<BackupStatus> planSchedule(BackupSpec.Schedule schedule) {
         String given = schedule.cron();
         String cron = given != null
                 ? given
@@ -139,11 +142,11 @@ public final class BackupReconciler {
         for (var job : jobs) {
             plan = job.trial() && !job.terminating() ? plan.delete(job.named()) : plan;
         }
-        return prepared(plan).apply(DueJob.dated(resources.cronJob(cron, zone, suspended.isPresent()), seen));
+        return prepare(plan).apply(DueJob.addStartTime(resources.cronJob(cron, zone, suspended.isPresent()), seen));
     }
 
     /** Adds what the pods of a Job need before they can start. */
-    private Plan<BackupStatus> prepared(Plan<BackupStatus> before) {
+    private Plan<BackupStatus> prepare(Plan<BackupStatus> before) {
         if (before.steps().stream().anyMatch(Step.Apply.class::isInstance)) {
             return before; // for another Job of this plan
         }

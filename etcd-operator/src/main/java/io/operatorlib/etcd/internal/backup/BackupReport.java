@@ -49,13 +49,13 @@ public final class BackupReport {
     }
 
     /** A plan that only reports why nothing is done until a user acts. */
-    Plan<BackupStatus> blocked(String reason, String message) {
-        return reported(status(), Condition.ready(false, reason, message)).warningEvent(reason, message);
+    Plan<BackupStatus> reportBlock(String reason, String message) {
+        return report(status(), Condition.ready(false, reason, message)).warningEvent(reason, message);
     }
 
     /** A plan that only reports what the first Job waits for. */
-    Plan<BackupStatus> waiting(String message) {
-        return reported(status(), Condition.ready(false, Waiting.PENDING, message));
+    Plan<BackupStatus> reportWait(String message) {
+        return report(status(), Condition.ready(false, Waiting.PENDING, message));
     }
 
     /**
@@ -72,7 +72,7 @@ public final class BackupReport {
         var ready = refusal()
                 .or(() -> suspended.map(why -> Condition.ready(true, SUSPENDED, "no snapshots are taken: " + why)))
                 .orElseGet(() -> unlessMissed(ready(status), due));
-        var plan = reported(status, ready);
+        var plan = report(status, ready);
         var overdue = Stream.concat(
                         jobs.stream().flatMap(job -> waitsSince(job).stream()), due.flatMap(DueJob::at).stream())
                 .map(since -> since.plus(START))
@@ -83,7 +83,7 @@ public final class BackupReport {
         }
         var snapshot = status.snapshot();
         if (snapshot != null) {
-            plan = plan.condition(verified(snapshot))
+            plan = plan.condition(describeVerification(snapshot))
                     .event("SnapshotStored", "stored " + snapshot.key() + ", revision " + snapshot.revision());
         }
         return isFailure(ready) ? plan.warningEvent(ready.reason(), ready.message()) : plan;
@@ -109,7 +109,7 @@ public final class BackupReport {
                 .orElseGet(Plan::withoutStatus);
     }
 
-    private static Plan<BackupStatus> reported(BackupStatus status, Condition ready) {
+    private static Plan<BackupStatus> report(BackupStatus status, Condition ready) {
         return Plan.of(status.inPhase(phase(ready))).condition(ready);
     }
 
@@ -119,7 +119,7 @@ public final class BackupReport {
             return plan;
         }
         var ready = Condition.ready(false, reason, message);
-        var reported = plan.and(reported(Objects.requireNonNull(plan.status()), ready));
+        var reported = plan.and(report(Objects.requireNonNull(plan.status()), ready));
         return isFailure(ready) ? reported.warningEvent(reason, message) : reported;
     }
 
@@ -145,7 +145,7 @@ public final class BackupReport {
         static final Set<String> REASONS = Set.of(PENDING, RUNNING, SCHEDULED);
     }
 
-    private static Condition verified(BackupStatus.Snapshot snapshot) {
+    private static Condition describeVerification(BackupStatus.Snapshot snapshot) {
         String how = snapshot.verification();
         return snapshot.verified()
                 ? Condition.of(
@@ -156,7 +156,7 @@ public final class BackupReport {
 
     private BackupStatus status() {
         var before = seen.status();
-        var results = jobs.stream().flatMap(this::stored).toList();
+        var results = jobs.stream().flatMap(this::findSnapshots).toList();
         // a snapshot from a node whose clock was ahead must not stay the last one
         var future = seen.now().plus(CLOCKS_DIFFER);
         var limit = !results.isEmpty() && time(results.get(results.size() - 1)).isBefore(future) ? future : Instant.MAX;
@@ -197,7 +197,7 @@ public final class BackupReport {
         return Objects.requireNonNullElse(snapshot.takenAt(), Instant.EPOCH);
     }
 
-    Stream<BackupStatus.Snapshot> stored(BackupJob job) {
+    Stream<BackupStatus.Snapshot> findSnapshots(BackupJob job) {
         return results(job).stream()
                 .filter(ProgramResult.Stored.class::isInstance)
                 .map(ProgramResult.Stored.class::cast)
@@ -267,7 +267,7 @@ public final class BackupReport {
         var newestFirst = new ArrayList<>(jobs);
         Collections.reverse(newestFirst);
         return newestFirst.stream()
-                .flatMap(job -> job.finished() ? Stream.of(finished(job, status)) : trouble(job).stream())
+                .flatMap(job -> job.finished() ? Stream.of(describeEnd(job, status)) : trouble(job).stream())
                 .findFirst()
                 .orElseGet(this::withoutResult);
     }
@@ -288,7 +288,7 @@ public final class BackupReport {
                 : Condition.ready(false, Waiting.RUNNING, "the snapshot begins");
     }
 
-    private Condition finished(BackupJob job, BackupStatus status) {
+    private Condition describeEnd(BackupJob job, BackupStatus status) {
         if (!job.complete()) {
             return failure(job)
                     .map(result -> Condition.ready(false, result.reason(), result.message()))

@@ -31,7 +31,7 @@ record DueJob(String cronJob, Optional<Instant> at) {
     private static final String SINCE = EtcdCluster.GROUP + "/scheduled-since";
 
     /** Adds to the desired CronJob since when its times apply. */
-    static V1CronJob dated(V1CronJob desired, Observed<?, ?> seen) {
+    static V1CronJob addStartTime(V1CronJob desired, Observed<?, ?> seen) {
         var since = seen.owned(V1CronJob.class).stream()
                 .filter(present -> times(present).equals(times(desired)))
                 .findFirst()

@@ -23,7 +23,7 @@ final class LingeringSidecars {
 
     private LingeringSidecars() {}
 
-    static Plan<BackupStatus> ended(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> before) {
+    static Plan<BackupStatus> end(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> before) {
         var plan = Plan.<BackupStatus>withoutStatus();
         for (var pod : seen.watched(BackupPod.class)) {
             var job = seen.watched(BackupJob.class).stream()

@@ -35,16 +35,16 @@ final class RequestedSnapshots {
     }
 
     /** Tells all clusters that wait why this backup takes no snapshot. */
-    Plan<BackupStatus> refused(Plan<BackupStatus> before, String problem) {
+    Plan<BackupStatus> refuse(Plan<BackupStatus> before, String problem) {
         var plan = before;
         for (var request : open) {
-            plan = request.failed(plan, problem);
+            plan = request.recordProblem(plan, problem);
         }
         return plan;
     }
 
-    /** @param prepared adds what the pods of a Job need */
-    Plan<BackupStatus> taken(Plan<BackupStatus> before, UnaryOperator<Plan<BackupStatus>> prepared) {
+    /** @param prepare adds what the pods of a Job need */
+    Plan<BackupStatus> take(Plan<BackupStatus> before, UnaryOperator<Plan<BackupStatus>> prepare) {
         var plan = before;
         for (var job : jobs) {
             boolean needed = open.stream().map(this::jobName).anyMatch(job.name()::equals);
@@ -54,12 +54,12 @@ final class RequestedSnapshots {
             String name = jobName(request);
             var job = jobs.stream().filter(any -> any.name().equals(name)).findFirst();
             if (!request.cluster().equals(source.name())) {
-                plan = request.failed(
+                plan = request.recordProblem(
                         plan, "it is a backup of " + source.name() + ": name one of " + request.cluster());
             } else if (job.isEmpty()) {
-                plan = prepared.apply(reported(plan, request, List.of())).create(resources.requestedJob(name));
+                plan = prepare.apply(report(plan, request, List.of())).create(resources.requestedJob(name));
             } else {
-                plan = answered(plan, request, job.get());
+                plan = answer(plan, request, job.get());
             }
         }
         return plan;
@@ -71,23 +71,23 @@ final class RequestedSnapshots {
                 seen.meta(), request.uid() + seen.meta().uid() + seen.meta().generation());
     }
 
-    private Plan<BackupStatus> answered(Plan<BackupStatus> plan, SnapshotRequest request, BackupJob job) {
+    private Plan<BackupStatus> answer(Plan<BackupStatus> plan, SnapshotRequest request, BackupJob job) {
         var stored = new BackupReport(seen, List.of(job), Optional.empty())
-                .stored(job)
+                .findSnapshots(job)
                 .findFirst();
         if (stored.isPresent()) {
             var snapshot = stored.get();
             // an unverified snapshot is not repeated: each attempt would add one to the store
             return snapshot.verified()
-                    ? request.verified(plan, snapshot.key(), seen.now())
-                    : request.failed(
+                    ? request.recordSnapshot(plan, snapshot.key(), seen.now())
+                    : request.recordProblem(
                             plan,
                             snapshot.key() + " is not verified (" + snapshot.verification() + "): delete the Job "
                                     + job.name() + " to try again");
         }
         var reported = job.complete()
-                ? request.running(plan, "the result of the Job " + job.name() + " has not been read")
-                : reported(plan, request, List.of(job));
+                ? request.recordProgress(plan, "the result of the Job " + job.name() + " has not been read")
+                : report(plan, request, List.of(job));
         var overdue = job.madeAt().plus(BackupReport.START);
         if (!job.finished() && overdue.isAfter(seen.now())) {
             return reported.and(Plan.<BackupStatus>withoutStatus().requeueAfter(Duration.between(seen.now(), overdue)));
@@ -107,10 +107,10 @@ final class RequestedSnapshots {
                 : reported.delete(job.named());
     }
 
-    private Plan<BackupStatus> reported(Plan<BackupStatus> plan, SnapshotRequest request, List<BackupJob> job) {
+    private Plan<BackupStatus> report(Plan<BackupStatus> plan, SnapshotRequest request, List<BackupJob> job) {
         var ready = new BackupReport(seen, job, Optional.empty()).ready();
         return BackupReport.isFailure(ready)
-                ? request.failed(plan, ready.message())
-                : request.running(plan, ready.message());
+                ? request.recordProblem(plan, ready.message())
+                : request.recordProgress(plan, ready.message());
     }
 }

@@ -115,15 +115,15 @@ public record SnapshotRequest(
         return answer(plan, Map.of(CLOSED, "true"));
     }
 
-    <S> Plan<S> verified(Plan<S> plan, String key, Instant time) {
+    <S> Plan<S> recordSnapshot(Plan<S> plan, String key, Instant time) {
         return answer(plan, Map.of(SNAPSHOT, key, VERIFIED_AT, time.toString()));
     }
 
-    <S> Plan<S> running(Plan<S> plan, String text) {
+    <S> Plan<S> recordProgress(Plan<S> plan, String text) {
         return answer(plan, Map.of(PROGRESS, text));
     }
 
-    <S> Plan<S> failed(Plan<S> plan, String text) {
+    <S> Plan<S> recordProblem(Plan<S> plan, String text) {
         return answer(plan, Map.of(PROBLEM, text));
     }
 

@@ -67,28 +67,28 @@ public final class ContinuousBackup {
         var source = SnapshotSource.of(seen);
         var report = new ContinuousReport(seen, snapshots);
         if (Boolean.TRUE.equals(Objects.requireNonNull(seen.spec().schedule()).suspend())) {
-            return remove().and(report.suspended("spec.schedule.suspend is true"));
+            return remove().and(report.reportSuspension("spec.schedule.suspend is true"));
         }
         // until the last member has stopped, clients can write
         if (source.hibernated() && source.members().isEmpty()) {
-            return remove().and(report.suspended("the cluster " + source.name() + " is hibernated"));
+            return remove().and(report.reportSuspension("the cluster " + source.name() + " is hibernated"));
         }
         if (seen.spec().encryption() != null && !owner.stream().allMatch(UploaderDeployment::isEncrypted)) {
-            return remove().and(report.pending("the uploader without encryption is being removed"));
+            return remove().and(report.reportWait("the uploader without encryption is being removed"));
         }
         var problem = BackupCheck.problem(seen.spec(), source);
         if (problem.isPresent()) {
-            var invalid = report.failed("SpecInvalid", problem.get());
+            var invalid = report.reportFailure("SpecInvalid", problem.get());
             return source.isManaged() ? invalid : remove().and(invalid);
         }
         if (image.isEmpty()) {
-            return report.failed("OperatorImageUnknown", OperatorImage.UNKNOWN);
+            return report.reportFailure("OperatorImageUnknown", OperatorImage.UNKNOWN);
         }
         var unshared = findClaim(seen.spec()).filter(any -> !isClaimShared());
         if (unshared.isPresent()) {
             return remove().requeueAfter(AGAIN)
                     .and(
-                            report.failed(
+                            report.reportFailure(
                                     "VolumeNotShared",
                                     "the PersistentVolumeClaim " + unshared.get()
                                             + " is missing or not ReadWriteMany, so an uploader would keep snapshots and restores on other"
@@ -96,7 +96,7 @@ public final class ContinuousBackup {
         }
         if (owner.isEmpty() && source.members().isEmpty()) {
             // it must not take the place of a member in a quota
-            return report.pending("the uploader starts when the cluster " + source.name() + " has voting members");
+            return report.reportWait("the uploader starts when the cluster " + source.name() + " has voting members");
         }
         return run(new UploaderDeployment(seen, source, image.get()), report);
     }
@@ -111,7 +111,7 @@ public final class ContinuousBackup {
         boolean answers = pod.flatMap(any -> UploaderState.find(seen, any)).isPresent();
         return Plan.<BackupStatus>withoutStatus()
                 .independently(answers ? steps : steps.requeueAfter(AGAIN))
-                .and(report.running(pod, since));
+                .and(report.reportUploader(pod, since));
     }
 
     private boolean isClaimShared() {

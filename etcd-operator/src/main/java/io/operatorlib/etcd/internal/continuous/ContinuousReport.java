@@ -28,16 +28,16 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
     /** A former pod takes up to 30 seconds to stop, and a new one some more to listen. */
     private static final Duration START = Duration.ofMinutes(1);
 
-    Plan<BackupStatus> suspended(String why) {
+    Plan<BackupStatus> reportSuspension(String why) {
         return addStatus(
                 Condition.of(CONDITION, false, "Suspended", "no changes are stored: " + why), Optional.empty());
     }
 
-    Plan<BackupStatus> pending(String message) {
-        return failed("Pending", message);
+    Plan<BackupStatus> reportWait(String message) {
+        return reportFailure("Pending", message);
     }
 
-    Plan<BackupStatus> failed(String reason, String message) {
+    Plan<BackupStatus> reportFailure(String reason, String message) {
         return notReady(reason, message, Optional.empty());
     }
 
@@ -47,18 +47,20 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
      * @param pod the one with the declared settings
      * @param since when these were declared
      */
-    Plan<BackupStatus> running(Optional<UploaderPod> pod, Instant since) {
+    Plan<BackupStatus> reportUploader(Optional<UploaderPod> pod, Instant since) {
         String name = BackupNames.uploader(seen.meta());
         if (pod.isPresent()) {
-            return UploaderState.find(seen, pod.get()).map(this::answered).orElseGet(() -> silent(pod.get()));
+            return UploaderState.find(seen, pod.get())
+                    .map(this::reportAnswer)
+                    .orElseGet(() -> reportSilence(pod.get()));
         }
         var refusal = RefusedObject.ready(seen, "EtcdBackup").filter(any -> RefusedObject.isOfUploader(seen));
         if (refusal.isPresent()) {
-            return failed(refusal.get().reason(), refusal.get().message());
+            return reportFailure(refusal.get().reason(), refusal.get().message());
         }
         return isStarting(since)
-                ? pending("the uploader is starting")
-                : failed(
+                ? reportWait("the uploader is starting")
+                : reportFailure(
                         "PodNotRunning",
                         "the Deployment " + name + " has no pod with the present settings: a quota or a policy may"
                                 + " refuse it. kubectl describe deployment " + name + " shows the cause");
@@ -68,9 +70,9 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
         return seen.now().isBefore(since.plus(START));
     }
 
-    private Plan<BackupStatus> silent(UploaderPod pod) {
+    private Plan<BackupStatus> reportSilence(UploaderPod pod) {
         if (!pod.runs() && (!pod.trouble().isEmpty() || !isStarting(pod.madeAt()))) {
-            return failed(
+            return reportFailure(
                     pod.reason(),
                     "the pod " + pod.name() + " does not run: "
                             + (pod.trouble().isEmpty()
@@ -89,23 +91,23 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
                         snapshots.requeueAfter());
             }
             if (!isStarting(pod.madeAt())) {
-                return failed(
+                return reportFailure(
                         "UploaderUnreachable",
                         "the state of the pod " + pod.name() + " is unknown: " + unknown.reason()
                                 + ". Network policies must let the operator reach its port " + Uploaders.PORT);
             }
         }
-        return pending("the uploader is starting");
+        return reportWait("the uploader is starting");
     }
 
-    private Plan<BackupStatus> answered(UploaderState state) {
+    private Plan<BackupStatus> reportAnswer(UploaderState state) {
         var known = Optional.of(state).filter(any -> any.isRestorable(seen));
         var failure = state.failure();
         if (failure != null) {
             return notReady(failure.reason(), failure.message(), known);
         }
         if (known.isEmpty()) {
-            return pending("the uploader waits for a snapshot that the changes can follow");
+            return reportWait("the uploader waits for a snapshot that the changes can follow");
         }
         if (state.lagSeconds() > 0) {
             return notReady(

@@ -121,7 +121,7 @@ public final class SnapshotCommand {
         var result = new JsonObject();
         int exitCode = 0;
         try {
-            result = run(Arguments.parse(arguments, stripped(environment)), progress);
+            result = run(Arguments.parse(arguments, stripValues(environment)), progress);
         } catch (SnapshotException e) {
             exitCode = fail(result, e.reason(), String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
@@ -133,7 +133,7 @@ public final class SnapshotCommand {
     }
 
     /** A Secret that was made with echo has a line end in each value. In etcd's password it is one of the characters. */
-    private static Map<String, String> stripped(Map<String, String> environment) {
+    private static Map<String, String> stripValues(Map<String, String> environment) {
         var stripped = new HashMap<>(environment);
         stripped.replaceAll((name, value) -> name.startsWith("ETCDCTL_") ? value : value.strip());
         return stripped;

@@ -64,7 +64,7 @@ final class RecoveryChoice implements SourceChoice {
             BiFunction<RestoreSource, String, Plan<ClusterStatus>> begin) {
         var refusal = findRefusal(target, request);
         if (refusal.isPresent()) {
-            return request.refused(Plan.withoutStatus(), refusal.get());
+            return request.refuse(Plan.withoutStatus(), refusal.get());
         }
         var unread =
                 claims.stream().filter(claim -> pods.reading(claim).isEmpty()).toList();
@@ -84,7 +84,7 @@ final class RecoveryChoice implements SourceChoice {
                             + (unread.isEmpty() ? "" : " (" + String.join(", ", unread) + " could not be read)"));
         }
         if (unread.isEmpty()) {
-            return request.refused(
+            return request.refuse(
                     Plan.withoutStatus(),
                     new ProgramResult.Failed(
                             SnapshotException.Reason.SnapshotMissing.name(),

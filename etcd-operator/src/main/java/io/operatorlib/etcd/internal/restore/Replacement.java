@@ -83,7 +83,7 @@ final class Replacement {
                 plan = plan.patch(claim, Undo.retire(restoration, meta.name()));
             }
             if (meta.name().equals(restoration.seed()) && meta.annotations().containsKey(Annotations.RESTORE)) {
-                plan = plan.patch(claim, adopted(Map.of()));
+                plan = plan.patch(claim, adopt(Map.of()));
             }
         }
         for (var pod : seen.owned(PodView.class)) {
@@ -93,13 +93,13 @@ final class Replacement {
         }
         for (var pod : seen.owned(PodView.class)) {
             if (pod.name().equals(restoration.seed()) && pod.annotations().containsKey(Annotations.RESTORE)) {
-                plan = plan.patch(pod.named(), adopted(Labels.of(seen.meta(), pod.name())));
+                plan = plan.patch(pod.named(), adopt(Labels.of(seen.meta(), pod.name())));
             }
         }
         return plan;
     }
 
-    private static Map<String, ?> adopted(Map<String, String> labels) {
+    private static Map<String, ?> adopt(Map<String, String> labels) {
         var none = new LinkedHashMap<String, Object>();
         none.put(Annotations.RESTORE, null);
         return Map.of("metadata", Map.of("annotations", none, "labels", labels));
@@ -154,13 +154,13 @@ final class Replacement {
                     .equals(RestoreTarget.meta(claim).labels().get(Labels.RETIRED));
             if (old && !restoration.keepsVolumes(seen.spec())) {
                 plan = successor != null || (until.isPresent() && !MemberVolume.lost(claim))
-                        ? Undo.kept(plan, claim, until.orElse(seen.now().toString()))
+                        ? Undo.keep(plan, claim, until.orElse(seen.now().toString()))
                         : plan.delete(claim);
             }
         }
         var request = target.request(restoration);
         if (request.isPresent()) {
-            plan = request.get().finished(plan, restoration, successor);
+            plan = request.get().finish(plan, restoration, successor);
         }
         return plan.patch(target.map(), restoration.finish(target.map()));
     }

@@ -165,7 +165,7 @@ public record Restoration(
 
     private Optional<RestoreStatus.Reached> findReached(PodView pod) {
         return new RestoreAttempt(pod)
-                .fetched()
+                .findFetched()
                 .filter(any -> SeedRestore.parse(how).source().to() != null)
                 .map(result ->
                         new RestoreStatus.Reached(result.revision(), result.restoredTo(), result.provenRevision()));

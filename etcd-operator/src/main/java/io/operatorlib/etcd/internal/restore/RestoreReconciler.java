@@ -59,7 +59,7 @@ final class RestoreReconciler {
                                     "Superseded",
                                     "this restore has replaced the data, and gave way to the EtcdRestore " + next
                                             + " before all members had joined")))
-                    .orElseGet(() -> restored(done.get(), undo));
+                    .orElseGet(() -> reportSuccess(done.get(), undo));
         }
         var current = findCurrent();
         if (current.filter(Restoration::isReplaced).isPresent()) {
@@ -74,14 +74,14 @@ final class RestoreReconciler {
         // the status is all that is left of a restore by the CoreOS operator
         var reported = seen.status().map(RestoreStatus::restored).or(this::appliedAsFinished);
         if (isFinished(seen.meta().uid()) || (request.isEmpty() && reported.isPresent())) {
-            return restored(reported.orElse("a snapshot"), seen.status().map(RestoreStatus::undo));
+            return reportSuccess(reported.orElse("a snapshot"), seen.status().map(RestoreStatus::undo));
         }
         var cluster = seen.watched(RestoredCluster.class).stream().findFirst();
         var obstacle = obstacle(cluster, operatorImage);
         String clusterUid = obstacle.isPresent() ? "" : cluster.orElseThrow().uid();
         if (request.isEmpty()) {
             var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), seen.now());
-            var plan = reported(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
+            var plan = reportPending(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
                     .create(RestoreRequest.configMap(seen, clusterUid, created));
             if (obstacle.isEmpty() && NamedBackup.omitsChanges(seen)) {
                 plan = plan.warningEvent(
@@ -100,13 +100,13 @@ final class RestoreReconciler {
         if (bound
                 && cluster.filter(any -> !any.uid().equals(asked.clusterUid())).isPresent()
                 && asked.cluster().equals(seen.spec().cluster())) {
-            return waiting(
+            return reportWait(
                     "ClusterReplaced",
                     "this restore was for an earlier EtcdCluster " + asked.cluster()
                             + ": to restore the present one, create another EtcdRestore");
         }
         if (!asked.decision().equals(seen.spec().decision(asked.restore()))) {
-            return reported(obstacle, "the restore begins again, because the spec was changed")
+            return reportPending(obstacle, "the restore begins again, because the spec was changed")
                     .delete(asked.named())
                     .create(RestoreRequest.configMap(seen, clusterUid, seen.now()));
         }
@@ -118,10 +118,10 @@ final class RestoreReconciler {
             return problem(cluster.get())
                     .filter(any -> cluster.get().paused())
                     .or(asked::held)
-                    .map(why -> waiting("Restoring", why + since(asked) + ". The cluster has not been changed"))
-                    .orElseGet(() -> restoring(current.get(), cluster.get()));
+                    .map(why -> reportWait("Restoring", why + since(asked) + ". The cluster has not been changed"))
+                    .orElseGet(() -> reportProgress(current.get(), cluster.get()));
         }
-        return pending(
+        return awaitStart(
                 asked,
                 obstacle.or(() -> cluster.flatMap(RestoreReconciler::problem)
                         .map(text -> not("ClusterNotReady", text + since(asked)))),
@@ -133,13 +133,13 @@ final class RestoreReconciler {
      *
      * @param clusterUid that of the cluster which the request can name from now on; empty if it stays as it is
      */
-    private Plan<RestoreStatus> pending(RestoreRequest asked, Optional<Condition> obstacle, String clusterUid) {
+    private Plan<RestoreStatus> awaitStart(RestoreRequest asked, Optional<Condition> obstacle, String clusterUid) {
         var cause = progress.flatMap(Progress::current)
                 .map(other -> "the restore begins when the EtcdRestore " + other.restore() + " has ended"
                         + (other.isReplaced() ? " or makes no progress" : ": wait for it, or delete it"))
                 .or(asked::held)
                 .or(this::clusterState);
-        var plan = reported(
+        var plan = reportPending(
                 obstacle, cause.orElse("the restore begins when the operator has observed the cluster") + since(asked));
         var end = asked.expiresAt().plus(LAG);
         if (seen.now().isBefore(end)) {
@@ -228,7 +228,7 @@ final class RestoreReconciler {
         return resolved ? Optional.empty() : NamedBackup.findObstacle(seen);
     }
 
-    private static Plan<RestoreStatus> reported(Optional<Condition> obstacle, String otherwise) {
+    private static Plan<RestoreStatus> reportPending(Optional<Condition> obstacle, String otherwise) {
         return Plan.of(RestoreStatus.NONE).condition(obstacle.orElseGet(() -> not("Pending", otherwise)));
     }
 
@@ -244,27 +244,27 @@ final class RestoreReconciler {
     }
 
     /** The old members serve, or have lost their quorum; the new member restores the data. */
-    private Plan<RestoreStatus> restoring(Restoration restoration, RestoredCluster cluster) {
+    private Plan<RestoreStatus> reportProgress(Restoration restoration, RestoredCluster cluster) {
         var pod = seen.watched(PodView.class).stream()
                 .filter(any -> any.name().equals(restoration.seed()))
                 .findFirst();
         var failure = pod.map(RestoreAttempt::new).flatMap(RestoreAttempt::failure);
         if (failure.isPresent()) {
-            return waiting(failure.get().reason(), failure.get().message() + ". The cluster has not been changed");
+            return reportWait(failure.get().reason(), failure.get().message() + ". The cluster has not been changed");
         }
         if (pod.filter(PodView::ready).isPresent()
                 && !cluster.failure().message().isEmpty()) {
-            return waiting(
+            return reportWait(
                     cluster.failure().reason(),
                     "the member " + restoration.seed() + " has the data, and cannot replace the cluster: "
                             + cluster.failure().message());
         }
-        return waiting(
+        return reportWait(
                 "Restoring",
                 "the new member " + restoration.seed() + " restores the data; the cluster has not been changed");
     }
 
-    private Plan<RestoreStatus> restored(String source, Optional<String> undo) {
+    private Plan<RestoreStatus> reportSuccess(String source, Optional<String> undo) {
         return Plan.of(status(source, undo))
                 .condition(Condition.ready(
                         true, "Restored", "the cluster " + seen.spec().cluster() + " has the data of " + source));
@@ -291,13 +291,13 @@ final class RestoreReconciler {
                 null);
     }
 
-    private static Plan<RestoreStatus> waiting(String reason, String message) {
+    private static Plan<RestoreStatus> reportWait(String reason, String message) {
         return Plan.of(RestoreStatus.NONE).condition(not(reason, message));
     }
 
     /** A program can tell by the condition {@code Failed} that waiting is of no use. */
     private static Plan<RestoreStatus> reportEnd(String reason, String message) {
-        return waiting(reason, message + ENDED).condition(Condition.of("Failed", true, reason, message));
+        return reportWait(reason, message + ENDED).condition(Condition.of("Failed", true, reason, message));
     }
 
     private static Condition not(String reason, String message) {

@@ -243,7 +243,7 @@ public record RestoreRequest(
     }
 
     /** Records that the cluster has got the data. */
-    <S> Plan<S> finished(Plan<S> plan, Restoration restoration, @Nullable String successor) {
+    <S> Plan<S> finish(Plan<S> plan, Restoration restoration, @Nullable String successor) {
         var ended = new TreeMap<>(Map.of(OUTCOME, Objects.requireNonNull(restoration.source())));
         Optional.ofNullable(restoration.undo()).ifPresent(undo -> ended.put(UNDO, undo.advice()));
         Optional.ofNullable(restoration.reached()).ifPresent(reached -> ended.put(REACHED, GSON.toJson(reached)));
@@ -252,7 +252,7 @@ public record RestoreRequest(
     }
 
     /** Records that it must not be tried again. */
-    <S> Plan<S> refused(Plan<S> plan, ProgramResult.Failed why) {
+    <S> Plan<S> refuse(Plan<S> plan, ProgramResult.Failed why) {
         return plan.patch(named(), BootstrapRecord.annotate(REFUSAL, GSON.toJson(why)));
     }
 }

@@ -110,7 +110,7 @@ public final class RestoreSteps {
     /** The only seed member of a new cluster restores the snapshot of {@code spec.restoreFrom}. */
     private Optional<Contribution> repeatBootstrap() {
         var attempt = target.inventory().pods().values().stream().findFirst().map(RestoreAttempt::new);
-        var plan = attempt.map(any -> any.repeated(
+        var plan = attempt.map(any -> any.repeat(
                         Plan.<ClusterStatus>withoutStatus(),
                         seen.now(),
                         before ->

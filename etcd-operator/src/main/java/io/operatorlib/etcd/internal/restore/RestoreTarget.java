@@ -79,7 +79,7 @@ record RestoreTarget(ClusterView view) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var request :
                 unansweredRequests().filter(any -> !any.spec().isFor(id)).toList()) {
-            plan = request.refused(
+            plan = request.refuse(
                     plan,
                     new ProgramResult.Failed(
                             "ClusterIdMismatch",

@@ -70,7 +70,7 @@ final class SeedSteps {
             return Contribution.of(plan.requeueAfter(RestoreRequest.LOOK_AT_THE_CLOCK));
         }
         if (refusal.isPresent()) {
-            return Contribution.of(request.refused(plan, refusal.get())
+            return Contribution.of(request.refuse(plan, refusal.get())
                     .warningEvent(
                             "RestoreRefused",
                             "the EtcdRestore " + restoration.restore() + " has ended, and the cluster keeps its data: "
@@ -126,7 +126,7 @@ final class SeedSteps {
             return Disruption.deletePod(plan, pod.get());
         }
         return new RestoreAttempt(pod.get())
-                .repeated(plan, seen.now(), before -> Disruption.deletePod(before, pod.get()));
+                .repeat(plan, seen.now(), before -> Disruption.deletePod(before, pod.get()));
     }
 
     /** Why a restore ends without a change of the cluster; empty if it goes on. */

@@ -157,7 +157,7 @@ public record Undo(
     }
 
     /** Marks the claim of a replaced member with its time. */
-    static <S> Plan<S> kept(Plan<S> plan, V1PersistentVolumeClaim claim, String until) {
+    static <S> Plan<S> keep(Plan<S> plan, V1PersistentVolumeClaim claim, String until) {
         return plan.patch(claim, BootstrapRecord.annotate(KEEP_UNTIL, until));
     }
 

@@ -65,8 +65,9 @@ final class UndoChoice implements SourceChoice {
         String undone = request.spec().undo();
         if (undone != null) {
             // an earlier release has put only the UID of the request on the claims
-            var uid =
-                    named(target, undone).filter(any -> any.done().isPresent()).map(RestoreRequest::uid);
+            var uid = findRequest(target, undone)
+                    .filter(any -> any.done().isPresent())
+                    .map(RestoreRequest::uid);
             return Optional.of(new UndoChoice(
                     target,
                     request,
@@ -93,7 +94,7 @@ final class UndoChoice implements SourceChoice {
         return claim.labels().getOrDefault(Labels.RETIRED, "");
     }
 
-    private static Optional<RestoreRequest> named(RestoreTarget target, @Nullable String restore) {
+    private static Optional<RestoreRequest> findRequest(RestoreTarget target, @Nullable String restore) {
         return target.requests().stream()
                 .filter(any -> any.restore().equals(restore))
                 .findFirst();
@@ -169,7 +170,7 @@ final class UndoChoice implements SourceChoice {
     }
 
     private Plan<ClusterStatus> refuse(SnapshotException.Reason reason, String message) {
-        return request.refused(Plan.withoutStatus(), new ProgramResult.Failed(reason.name(), message));
+        return request.refuse(Plan.withoutStatus(), new ProgramResult.Failed(reason.name(), message));
     }
 
     private boolean mayRun(String member) {
@@ -182,12 +183,13 @@ final class UndoChoice implements SourceChoice {
 
     /** The snapshot that the undone restore has stored of members without volumes. */
     private Optional<RestoreSource> snapshot() {
-        var undone = named(target, request.spec().undo());
+        var undone = findRequest(target, request.spec().undo());
         // an undo stores its snapshot in the place of the restore that it undoes
         var chain = Stream.iterate(
                         undone,
                         Optional::isPresent,
-                        last -> last.flatMap(any -> named(target, any.spec().undo())))
+                        last -> last.flatMap(
+                                any -> findRequest(target, any.spec().undo())))
                 .limit(target.requests().size())
                 .flatMap(Optional::stream)
                 .toList();

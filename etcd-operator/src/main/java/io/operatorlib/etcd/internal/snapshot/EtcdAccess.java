@@ -78,7 +78,7 @@ public record EtcdAccess(Map<String, String> environment) {
     }
 
     /** The channel with a new token of the user, because old ones expire during a long upload. */
-    public Channel authenticated(ManagedChannel channel, Duration atMost) {
+    public Channel authenticate(ManagedChannel channel, Duration atMost) {
         var user = value("ETCDCTL_USER");
         if (user.isEmpty()) {
             return channel;

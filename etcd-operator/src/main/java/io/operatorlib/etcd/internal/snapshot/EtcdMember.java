@@ -52,13 +52,13 @@ public final class EtcdMember implements AutoCloseable {
     public static EtcdMember open(URI endpoint, EtcdAccess access) {
         var channel = access.open(endpoint);
         try {
-            var status = MaintenanceGrpc.newBlockingStub(access.authenticated(channel, STATUS))
+            var status = MaintenanceGrpc.newBlockingStub(access.authenticate(channel, STATUS))
                     .withDeadlineAfter(STATUS)
                     .status(StatusRequest.getDefaultInstance());
             return new EtcdMember(endpoint, channel, access, status);
         } catch (StatusRuntimeException e) {
             channel.shutdownNow();
-            throw failed(endpoint, e.getStatus(), e);
+            throw explain(endpoint, e.getStatus(), e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class EtcdMember implements AutoCloseable {
      */
     public void snapshot(Progress progress, Consumer<byte[]> consumer) {
         try {
-            var pieces = MaintenanceGrpc.newBlockingStub(access.authenticated(channel, STATUS))
+            var pieces = MaintenanceGrpc.newBlockingStub(access.authenticate(channel, STATUS))
                     .withDeadlineAfter(progress.remaining())
                     .snapshot(SnapshotRequest.getDefaultInstance());
             while (pieces.hasNext()) {
@@ -96,19 +96,19 @@ public final class EtcdMember implements AutoCloseable {
             }
         } catch (StatusRuntimeException e) {
             progress.check();
-            throw failed(endpoint, e.getStatus(), e);
+            throw explain(endpoint, e.getStatus(), e);
         }
     }
 
     /** The member list, as this member knows it. That needs no quorum. */
     public List<Member> members() {
         try {
-            return ClusterGrpc.newBlockingStub(access.authenticated(channel, STATUS))
+            return ClusterGrpc.newBlockingStub(access.authenticate(channel, STATUS))
                     .withDeadlineAfter(STATUS)
                     .memberList(MemberListRequest.getDefaultInstance())
                     .getMembersList();
         } catch (StatusRuntimeException e) {
-            throw failed(endpoint, e.getStatus(), e);
+            throw explain(endpoint, e.getStatus(), e);
         }
     }
 
@@ -119,7 +119,7 @@ public final class EtcdMember implements AutoCloseable {
      */
     public HashKVResponse hash(long revision, long compacted, Progress progress) {
         try {
-            var asked = access.authenticated(channel, STATUS);
+            var asked = access.authenticate(channel, STATUS);
             catchUp(asked);
             if (revision == compacted) {
                 // for this revision etcd refuses, or repeats the hash from before the compaction
@@ -130,7 +130,7 @@ public final class EtcdMember implements AutoCloseable {
             }
             return hash(asked, revision, progress);
         } catch (StatusRuntimeException e) {
-            throw failed(endpoint, e.getStatus(), e);
+            throw explain(endpoint, e.getStatus(), e);
         }
     }
 
@@ -155,7 +155,7 @@ public final class EtcdMember implements AutoCloseable {
                 .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 
-    private static SnapshotException failed(URI endpoint, Status status, StatusRuntimeException cause) {
+    private static SnapshotException explain(URI endpoint, Status status, StatusRuntimeException cause) {
         String said = endpoint + ": " + EtcdErrors.message(status);
         return EtcdErrors.reason(status) == EtcdException.Reason.AUTHENTICATION
                 ? new SnapshotException(

@@ -159,7 +159,7 @@ public final class SaveCommand {
         try {
             return save(etcd.member(), resource, ATTEMPTS);
         } catch (SnapshotException e) {
-            if (e.reason() != Reason.StoreFull || !madeRoom()) {
+            if (e.reason() != Reason.StoreFull || !makeRoom()) {
                 throw e;
             }
             return save(etcd.member(), resource, ATTEMPTS);
@@ -167,7 +167,7 @@ public final class SaveCommand {
     }
 
     /** Deletes the snapshots beyond those to keep, and tells whether there were any. */
-    private boolean madeRoom() {
+    private boolean makeRoom() {
         var keep = arguments.number("--keep");
         if (keep.isEmpty()) {
             return false;

@@ -53,26 +53,26 @@ public final class BackupNames {
 
     /** The name of the CronJob, the ServiceAccount and the ConfigMap of a backup. */
     public static String common(Meta backup) {
-        return limited(backup.name(), "-backup");
+        return shorten(backup.name(), "-backup");
     }
 
     /** The name of the ConfigMap with the EtcdCluster, if the backup is encrypted. */
     public static String clusterCopy(Meta backup) {
-        return limited(backup.name(), "-backup-cluster");
+        return shorten(backup.name(), "-backup-cluster");
     }
 
     /** The name of the Deployment of a continuous backup, and of the ConfigMap that owns it. */
     public static String uploader(Meta backup) {
-        return limited(backup.name(), "-uploader");
+        return shorten(backup.name(), "-uploader");
     }
 
     /** The name of the Job for a spec: another spec gives another Job. */
     public static String job(Meta backup, String spec) {
-        return limited(backup.name(), "-" + hash(spec));
+        return shorten(backup.name(), "-" + hash(spec));
     }
 
     /** Pods are named after Jobs, and their host names have neither dots nor more than 63 characters. */
-    private static String limited(String name, String suffix) {
+    private static String shorten(String name, String suffix) {
         String plain = name.replace('.', '-');
         if (plain.equals(name) && name.length() + suffix.length() <= LONGEST) {
             return name + suffix;

@@ -56,7 +56,7 @@ final class MemberConnection implements AutoCloseable {
                     }
                 }
             }
-            authenticated = ClientInterceptors.intercept(access.authenticated(channel, FIRST_ANSWER), requireLeader());
+            authenticated = ClientInterceptors.intercept(access.authenticate(channel, FIRST_ANSWER), requireLeader());
             return request.apply(authenticated);
         } catch (StatusRuntimeException e) {
             throw explain(e.getStatus());

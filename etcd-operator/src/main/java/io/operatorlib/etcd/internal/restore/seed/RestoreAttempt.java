@@ -70,7 +70,7 @@ public record RestoreAttempt(PodView pod) {
      *
      * @param repeat adds the step after which there is a new pod
      */
-    public <S> Plan<S> repeated(Plan<S> plan, Instant now, UnaryOperator<Plan<S>> repeat) {
+    public <S> Plan<S> repeat(Plan<S> plan, Instant now, UnaryOperator<Plan<S>> repeat) {
         if (!failsIn(InitialData.RESTORE) || pod.terminating()) {
             return plan;
         }
@@ -85,14 +85,14 @@ public record RestoreAttempt(PodView pod) {
 
     /** The revision with which the member goes on: the planned one, unless the snapshot has a higher one. */
     public long revision(long planned) {
-        return fetched()
+        return findFetched()
                 .map(ProgramResult.Stored::revision)
                 .map(snapshot -> Revisions.ofSnapshot(snapshot, planned))
                 .orElse(planned);
     }
 
     /** What the pod has fetched; empty if it has not reported that. */
-    public Optional<ProgramResult.Stored> fetched() {
+    public Optional<ProgramResult.Stored> findFetched() {
         return pod.restoreSteps().stream()
                 .filter(step -> step.name().equals(InitialData.FETCH))
                 .flatMap(step -> ProgramResult.read(step.result()) instanceof ProgramResult.Stored stored

@@ -80,7 +80,7 @@ final class AzureAccess {
         var key = secret.value("AZURE_STORAGE_KEY", "storage-key");
         if (key.isPresent()) {
             var credential = new StorageSharedKeyCredential(account().orElseThrow(this::missing), key.get());
-            return builder.endpoint(endpoint()).credential(checked(credential)).buildClient();
+            return builder.endpoint(endpoint()).credential(check(credential)).buildClient();
         }
         var sas = secret.value("AZURE_STORAGE_SAS_TOKEN");
         if (sas.isPresent()) {
@@ -95,14 +95,14 @@ final class AzureAccess {
             Optional.ofNullable(options.endpoint()).map(URI::toString).ifPresent(builder::endpoint);
             var client = builder.buildClient();
             Optional.ofNullable(StorageSharedKeyCredential.getSharedKeyCredentialFromPipeline(client.getHttpPipeline()))
-                    .ifPresent(AzureAccess::checked);
+                    .ifPresent(AzureAccess::check);
             return client;
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw wrong("AZURE_STORAGE_CONNECTION_STRING is not a connection string: copy it from the storage account");
         }
     }
 
-    private static StorageSharedKeyCredential checked(StorageSharedKeyCredential credential) {
+    private static StorageSharedKeyCredential check(StorageSharedKeyCredential credential) {
         try {
             credential.computeHmac256("");
             return credential;

@@ -6,9 +6,9 @@ import io.operatorlib.testing.cluster.LocalClusterOptions;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +35,9 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
 
     /** The same as in the operator's image. */
     private static final String[] OPTIONS = {"-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"};
+
+    /** For a busy machine. */
+    private static final Duration VERSION_DEADLINE = Duration.ofMinutes(1);
 
     public LocalPrograms {
         otherEtcds = List.copyOf(otherEtcds);
@@ -69,8 +72,9 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
     }
 
     private static String version(Path etcd) throws IOException {
-        var process = new ProcessBuilder(etcd.resolve("etcd").toString(), "--version").start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new Program(etcd.resolve("etcd"), "--version")
+                .run(VERSION_DEADLINE)
+                .output();
         return output.lines()
                 .filter(line -> line.startsWith("etcd Version:"))
                 .map(line -> line.substring("etcd Version:".length()).strip())
@@ -124,8 +128,8 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
 
     /** The command that runs the operator outside a pod. */
     public List<String> operatorCommand() throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.of(Stream.of(java), Stream.of(OPTIONS), Stream.of("-cp", classPath(), OPERATOR))
+        return Stream.of(
+                        Stream.of(Program.JAVA.toString()), Stream.of(OPTIONS), Stream.of("-cp", classPath(), OPERATOR))
                 .flatMap(part -> part)
                 .toList();
     }

@@ -1,18 +1,16 @@
 package io.operatorlib.quickstart;
 
 import com.google.gson.JsonObject;
-import java.io.BufferedReader;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reaches members through the API server, which works for any Kubernetes cluster: with {@code kubectl port-forward} to the pod
@@ -20,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PortForwards implements MemberAccess, AutoCloseable {
     private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127\\.0\\.0\\.1:\\d+) -> .*");
-    private static final long RETRY_MILLIS = 300;
+
+    /** A kubectl, which ends when the member's container does. */
+    private record Forward(Process process, Path log) {}
 
     private final List<String> kubectl;
     private final Map<String, Forward> forwards = new HashMap<>();
+    private boolean closed;
 
     /**
      * Access to the members in a namespace.
@@ -36,72 +37,31 @@ public final class PortForwards implements MemberAccess, AutoCloseable {
 
     @Override
     public synchronized Optional<String> clientUrl(JsonObject pod) {
+        if (closed) {
+            return Optional.empty();
+        }
         String name = pod.getAsJsonObject("metadata").get("name").getAsString();
-        var forward = forwards.computeIfAbsent(name, any -> new Forward(kubectl, name));
-        return Optional.ofNullable(forward.address).map(address -> "http://" + address);
+        try {
+            Forward forward = forwards.get(name);
+            if (forward == null || !forward.process().isAlive()) {
+                Path log = forward == null ? Files.createTempFile("port-forward", ".log") : forward.log();
+                Files.writeString(log, "").toFile().deleteOnExit();
+                var program =
+                        new Program().with(kubectl).with(List.of("port-forward", "pod/" + name, ":" + CLIENT_PORT));
+                forward = new Forward(program.log(log).start(), log);
+                forwards.put(name, forward);
+            }
+            var address = FORWARDING.matcher(Program.readLog(forward.log()));
+            return address.find() ? Optional.of("http://" + address.group(1)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Stops the processes on this machine. */
     @Override
     public synchronized void close() {
-        forwards.values().forEach(Forward::close);
-        forwards.clear();
-    }
-
-    /** A local process that forwards a port to a member. It ends when the member's container does, and is started again. */
-    private static final class Forward {
-        private final List<String> command;
-        private volatile @Nullable String address;
-        private volatile @Nullable Process process;
-        private volatile boolean closed;
-
-        Forward(List<String> kubectl, String pod) {
-            command = new ArrayList<>(kubectl);
-            command.addAll(List.of("port-forward", "pod/" + pod, ":" + CLIENT_PORT));
-            var thread = new Thread(this::run, "port-forward-" + pod);
-            thread.setDaemon(true);
-            thread.start();
-        }
-
-        private void run() {
-            try {
-                while (!closed) {
-                    forward();
-                    address = null;
-                    Thread.sleep(RETRY_MILLIS);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (IOException e) {
-                closed = true; // there is no kubectl
-            }
-        }
-
-        private void forward() throws IOException {
-            var started = new ProcessBuilder(command).redirectErrorStream(true).start();
-            process = started;
-            if (closed) {
-                started.destroy();
-            }
-            try (var output =
-                    new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8))) {
-                output.lines().forEach(this::readLine);
-            }
-        }
-
-        private void readLine(String line) {
-            var forwarding = FORWARDING.matcher(line);
-            if (forwarding.matches()) {
-                address = forwarding.group(1);
-            }
-        }
-
-        void close() {
-            closed = true;
-            var running = process;
-            if (running != null) {
-                running.destroy();
-            }
-        }
+        closed = true;
+        forwards.values().forEach(forward -> Program.kill(forward.process()));
     }
 }

@@ -59,7 +59,6 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.testing.internal.InjectionRuns",
                                     "io.operatorlib.testing.internal.SimThreads",
                                     "io.operatorlib.testing.apiproxy.Upstream",
-                                    "io.operatorlib.testing.cluster.Kubectl",
                                     "io.operatorlib.testing.cluster.LocalClusterMain",
                                     "io.operatorlib.testing.story.Teller")
                             .contains(outermost(type)));

@@ -12,32 +12,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
 
-/** Tests and benchmarks start programs with one runner. This test reads sources, since no class path has all modules. */
+/** Each artifact starts programs in one place. This test reads sources, since no class path has all modules. */
 class ProcessLaunchersTest {
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
     private static final Pattern LAUNCH =
             Pattern.compile("new ProcessBuilder[(]|ProcessBuilder[:]:new|getRuntime[(][)]\\s*[.]exec");
 
     private static final List<String> LAUNCHERS = List.of(
-            "testsupport/Command",
+            "process/Program", // the test kit, and all that is built on it
+            // these cannot depend on the test kit
+            "testsupport/Command", // our tests, also the library's
             "testsupport/DeadlinesIT", // needs a read that blocks
-            // what users run cannot depend on test-support
-            "cluster/Kubectl",
             "config/CredentialPlugin",
-            "contract/KubeApiServerProcess",
-            "instance/Postgres",
             "instance/Psql",
-            "io/LocalHost",
-            "isolation/Namespaces",
-            "process/Disks",
-            "process/Isolation",
-            "process/OperatorProcess",
-            "process/ProcessRuntime",
-            "process/ProcessTree",
-            "quickstart/LocalPrograms",
-            "quickstart/PortForwards",
-            "startup/ClassArchive",
-            "startup/TrainingRun");
+            "io/LocalHost");
 
     @Test
     void onlyTheListedClassesStartAProcessThemselves() throws IOException {
@@ -56,7 +44,7 @@ class ProcessLaunchersTest {
             }
         }
         assertThat(found)
-                .as("classes that do not use testsupport.Command")
+                .as("classes that use neither Program nor testsupport.Command")
                 .containsExactlyInAnyOrderElementsOf(LAUNCHERS);
     }
 }

@@ -25,6 +25,7 @@ class TestingLayersTest {
     private static final String HTTP = "io.operatorlib.testing.apiserver.http..";
     private static final String CLUSTER = "io.operatorlib.testing.cluster..";
     private static final String PROCESS = "io.operatorlib.testing.cluster.process..";
+    private static final String RUNNER = "io.operatorlib.testing.internal.process";
     private static final String CONTRACT = "io.operatorlib.testing.contract..";
     private static final String[] SCHEMAS = {CORE + ".schema", CORE + ".internal.(schema|cel|custom|builtin)"};
 
@@ -42,10 +43,18 @@ class TestingLayersTest {
                         .resideInAnyPackage(CORE, CORE + ".internal.(kinds|store|verbs)", HTTP, CLUSTER, SIMULATION)
                         .because("a schema is checked without a server"),
                 independent(HTTP, CLUSTER, SIMULATION, CONTRACT).because("the HTTP layer serves only the core"),
-                independent(SIMULATION, HTTP, CLUSTER, CONTRACT).because("neither sockets nor processes are simulated"),
+                independent(SIMULATION, HTTP, CLUSTER, CONTRACT, RUNNER)
+                        .because("neither sockets nor processes are simulated"),
                 independent(SIMULATION_INTERNALS, HTTP, CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
                         .because("chaos tests are built on the simulation"),
-                independent(CONTRACT, "io.operatorlib.testing..").because("the contract holds for any server"),
+                independent(RUNNER, "io.operatorlib..").because("it starts any program"),
+                noClasses()
+                        .that()
+                        .resideInAPackage(CONTRACT)
+                        .should()
+                        .dependOnClassesThat(resideInAPackage("io.operatorlib.testing..")
+                                .and(not(resideInAnyPackage(CONTRACT, RUNNER))))
+                        .because("the contract holds for any server"),
                 independent("io.operatorlib.testing.network", "io.operatorlib.testing..")
                         .because("a proxy forwards bytes of any protocol"),
                 independent("io.operatorlib.testing.apiproxy", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -347,19 +346,16 @@ final class Postgres implements Server {
 
     /** Starts a program. The command is split at spaces; quotes have no meaning. */
     private Process begin(String command) throws IOException {
-        return begin(command, builder -> builder.inheritIO());
+        return prepare(command).inheritIO().start();
     }
 
-    private Process begin(String command, UnaryOperator<ProcessBuilder> redirected) throws IOException {
-        var builder = redirected.apply(new ProcessBuilder((settings.programs() + command).split(" ")));
-        builder.environment().put("PGPASSFILE", passwords.toString());
-        builder.environment().keySet().removeIf(name -> name.endsWith("_PASSWORD"));
-        return builder.start();
+    private ProcessBuilder prepare(String command) {
+        return Psql.prepare(Map.of("PGPASSFILE", passwords.toString()), (settings.programs() + command).split(" "));
     }
 
     /** What a program that ends at once prints, errors included. */
     private String output(String command) throws IOException {
-        var program = begin(command, builder -> builder.redirectErrorStream(true));
+        var program = prepare(command).redirectErrorStream(true).start();
         return new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 

@@ -40,10 +40,16 @@ public final class Psql implements AutoCloseable {
      */
     public static Psql connect(String program, String connection, Map<String, String> environment, Scheduler scheduler)
             throws IOException {
-        var builder = new ProcessBuilder(program, "-XAtq", "-F", "|", "-d", connection)
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        var builder = prepare(environment, program, "-XAtq", "-F", "|", "-d", connection);
+        return new Psql(builder.redirectError(ProcessBuilder.Redirect.DISCARD).start(), scheduler);
+    }
+
+    /** Prepares any program of PostgreSQL. It does not inherit the passwords of the instance manager. */
+    static ProcessBuilder prepare(Map<String, String> environment, String... command) {
+        var builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(name -> name.endsWith("_PASSWORD"));
         builder.environment().putAll(environment);
-        return new Psql(builder.start(), scheduler);
+        return builder;
     }
 
     /**

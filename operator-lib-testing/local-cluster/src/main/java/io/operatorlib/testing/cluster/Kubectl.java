@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster;
 
+import io.operatorlib.testing.internal.process.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -61,38 +61,17 @@ public record Kubectl(Path program, Path kubeconfig, Path folder) {
      * @throws IllegalStateException if it does not end
      */
     public Outcome run(List<String> command) {
+        var process = new Program(command.stream()
+                .map(word -> word.equals("kubectl") ? program : word)
+                .toArray());
+        process.environment().put("KUBECONFIG", kubeconfig.toString());
+        process.environment().put("HOME", folder.toString());
+        process.environment().put("PATH", program.getParent() + File.pathSeparator + PATH);
         try {
-            Path out = Files.createTempFile(folder, "out", "");
-            Path err = Files.createTempFile(folder, "err", "");
-            var builder = new ProcessBuilder(command.stream().map(this::word).toList())
-                    .directory(folder.toFile())
-                    .redirectOutput(out.toFile())
-                    .redirectError(err.toFile());
-            builder.environment().put("KUBECONFIG", kubeconfig.toString());
-            builder.environment().put("HOME", folder.toString());
-            builder.environment().put("PATH", program.getParent() + File.pathSeparator + PATH);
-            Process process = builder.start();
-            try {
-                process.getOutputStream().close();
-                if (!process.waitFor(LONGEST.toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw new IllegalStateException("no end after " + LONGEST + ": " + String.join(" ", command));
-                }
-            } finally {
-                process.destroyForcibly();
-            }
-            var outcome = new Outcome(Files.readString(out) + Files.readString(err), process.exitValue());
-            Files.delete(out);
-            Files.delete(err);
-            return outcome;
+            Program.Result result = process.in(folder).run(LONGEST);
+            return new Outcome(result.output(), result.exitCode());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
-    }
-
-    private String word(String word) {
-        return word.equals("kubectl") ? program.toString() : word;
     }
 }

@@ -1,12 +1,9 @@
 package io.operatorlib.testing.internal;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The ways to get Linux namespaces with the programs of util-linux, the better one first. */
@@ -50,24 +47,5 @@ public enum Unshare {
     /** The path of a program, or else its name. */
     public static String program(String name) {
         return findProgram(name).map(Path::toString).orElse(name);
-    }
-
-    /** Tells whether a command exists and ends in time with the code 0. Discards its output. */
-    public static boolean succeeds(ProcessBuilder command, Duration deadline) {
-        try {
-            Process process = command.redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroyForcibly();
-                return false;
-            }
-            return process.exitValue() == 0;
-        } catch (IOException missingProgram) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the command goes on: it may be part of a clean-up
-            return false;
-        }
     }
 }

@@ -3,11 +3,12 @@ package io.operatorlib.testing.startup;
 import com.google.common.net.UrlEscapers;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -48,6 +49,9 @@ public final class ClassArchive {
             "-XX:-UsePerfData");
 
     private static final String CLASS_PATH_JAR = "operator-class-path.jar";
+
+    /** Writing the archive takes seconds, but minutes on an emulated processor. */
+    private static final Duration DUMP_DEADLINE = Duration.ofMinutes(30);
 
     @Command(name = "ClassArchive")
     @SuppressWarnings("NullAway.Init") // picocli sets the parameters
@@ -94,18 +98,22 @@ public final class ClassArchive {
         List<Path> manifests =
                 given.manifests.stream().map(ClassArchive::manifest).toList();
 
-        List<String> training = List.of(
-                java(),
+        var training = new Program(
+                Program.JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:DumpLoadedClassList=classes.lst",
                 "-D" + Training.PROPERTY + "=" + !given.performsActions);
-        TrainingRun.run(folder, concat(training, program), manifests, given.webhookPort);
+        TrainingRun.run(training.with(program).in(folder), manifests, given.webhookPort);
         removeGeneratedSpecies(folder.resolve("classes.lst"));
         write(
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
         write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
-        dump(folder);
+        Program.Result dump =
+                new Program(Program.JAVA, "@archive.args").in(folder).run(DUMP_DEADLINE);
+        if (dump.exitCode() != 0) {
+            throw new IllegalStateException("the JVM could not write the archive:\n" + dump.output());
+        }
     }
 
     /**
@@ -171,21 +179,6 @@ public final class ClassArchive {
 
     private static String quoted(String argument) {
         return argument.matches("[^\\s#'\"\\\\]+") ? argument : '"' + argument.replaceAll("[\"\\\\]", "\\\\$0") + '"';
-    }
-
-    private static void dump(Path folder) throws IOException, InterruptedException {
-        Process jvm = new ProcessBuilder(java(), "@archive.args")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        var output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (jvm.waitFor() != 0) {
-            throw new IllegalStateException("the JVM could not write the archive:\n" + output);
-        }
-    }
-
-    private static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     private static List<String> concat(List<String> first, List<String> second) {

@@ -13,6 +13,7 @@ import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.Webhooks;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.internal.process.Program;
 import io.operatorlib.testing.story.Manifests;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,8 +58,7 @@ final class TrainingRun {
     }
 
     /** @param webhookPort 0 for a free one */
-    static void run(Path folder, List<String> command, List<Path> manifests, int webhookPort)
-            throws IOException, InterruptedException {
+    static void run(Program program, List<Path> manifests, int webhookPort) throws IOException, InterruptedException {
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
         Path scratch = Files.createTempDirectory("training-");
@@ -66,29 +66,25 @@ final class TrainingRun {
         Path output = scratch.resolve("output");
         try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
             https.writeKubeconfig(kubeconfig);
-            var builder = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile());
+            Map<String, String> variables = program.environment();
             // as in a pod: elsewhere an operator refuses to serve webhooks behind a Service
-            builder.environment().put("KUBERNETES_SERVICE_HOST", LOOPBACK);
-            builder.environment().put("KUBERNETES_SERVICE_PORT", String.valueOf(https.port()));
-            builder.environment()
-                    .putAll(Map.of(
-                            "KUBECONFIG", kubeconfig.toString(), "POD_IP", LOOPBACK, "POD_NAMESPACE", "default"));
+            variables.put("KUBERNETES_SERVICE_HOST", LOOPBACK);
+            variables.put("KUBERNETES_SERVICE_PORT", String.valueOf(https.port()));
+            variables.putAll(
+                    Map.of("KUBECONFIG", kubeconfig.toString(), "POD_IP", LOOPBACK, "POD_NAMESPACE", "default"));
             // another build, or the operator itself, may run on this machine
             try (var probes = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                     var webhooks = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 int port = webhookPort == 0 ? webhooks.getLocalPort() : webhookPort;
                 server.webhooks(onLoopback(port));
-                builder.environment().put(InstallOptions.WEBHOOK_PORT, String.valueOf(port));
-                builder.environment().put(InstallOptions.PROBE_PORT, String.valueOf(probes.getLocalPort()));
+                variables.put(InstallOptions.WEBHOOK_PORT, String.valueOf(port));
+                variables.put(InstallOptions.PROBE_PORT, String.valueOf(probes.getLocalPort()));
             }
-            Process operator = builder.start();
+            Process operator = program.log(output).start();
             try {
                 new TrainingRun(scheduler, server, operator, output).train(manifests);
             } finally {
-                operator.destroyForcibly();
+                Program.kill(operator);
             }
         } finally {
             Folders.delete(scratch);
@@ -177,7 +173,6 @@ final class TrainingRun {
     }
 
     private IllegalStateException failure(String problem) throws IOException {
-        return new IllegalStateException(
-                problem + ". Its output:\n" + new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+        return new IllegalStateException(problem + ". Its output:\n" + Program.readLog(output));
     }
 }

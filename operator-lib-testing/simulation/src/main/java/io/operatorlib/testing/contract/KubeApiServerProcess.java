@@ -1,5 +1,7 @@
 package io.operatorlib.testing.contract;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.credentials.AccessTokenAuthentication;
 import io.operatorlib.internal.RealScheduler;
@@ -8,8 +10,8 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,9 +23,7 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A real kube-apiserver with its etcd, which listen on loopback until {@link #close}. For contract tests. */
 public final class KubeApiServerProcess implements AutoCloseable {
@@ -52,9 +52,9 @@ public final class KubeApiServerProcess implements AutoCloseable {
         dir = Files.createTempDirectory("kube-apiserver");
         int client = freePort();
         int peer = freePort();
-        int secure = freePort();
-        run(
-                assets.resolve("etcd").toString(),
+        port = freePort();
+        var etcd = new Program(
+                assets.resolve("etcd"),
                 "--data-dir=" + dir.resolve("etcd"),
                 "--listen-client-urls=http://127.0.0.1:" + client,
                 "--advertise-client-urls=http://127.0.0.1:" + client,
@@ -62,29 +62,27 @@ public final class KubeApiServerProcess implements AutoCloseable {
                 "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
                 "--initial-cluster=default=http://127.0.0.1:" + peer,
                 "--unsafe-no-fsync");
+        start("etcd", etcd);
         Path key = Files.writeString(dir.resolve("sa.key"), serviceAccountKey());
         Path tokens = Files.writeString(dir.resolve("tokens.csv"), TOKEN + ",admin,1,system:masters\n");
-        port = secure;
-        url = "https://127.0.0.1:" + secure;
-        run(Stream.concat(
-                        Stream.of(
-                                assets.resolve("kube-apiserver").toString(),
-                                "--etcd-servers=http://127.0.0.1:" + client,
-                                "--bind-address=127.0.0.1",
-                                "--advertise-address=127.0.0.1",
-                                "--endpoint-reconciler-type=none",
-                                "--secure-port=" + secure,
-                                "--cert-dir=" + dir.resolve("certs"),
-                                "--authorization-mode=RBAC",
-                                "--token-auth-file=" + tokens,
-                                "--service-cluster-ip-range=10.96.0.0/16",
-                                "--service-account-issuer=https://kubernetes.default.svc",
-                                "--service-account-key-file=" + key,
-                                "--service-account-signing-key-file=" + key,
-                                "--allow-privileged=true",
-                                "--disable-admission-plugins=ServiceAccount"),
-                        Stream.of(further))
-                .toArray(String[]::new));
+        url = "https://127.0.0.1:" + port;
+        var server = new Program(
+                assets.resolve("kube-apiserver"),
+                "--etcd-servers=http://127.0.0.1:" + client,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--endpoint-reconciler-type=none",
+                "--secure-port=" + port,
+                "--cert-dir=" + dir.resolve("certs"),
+                "--authorization-mode=RBAC",
+                "--token-auth-file=" + tokens,
+                "--service-cluster-ip-range=10.96.0.0/16",
+                "--service-account-issuer=https://kubernetes.default.svc",
+                "--service-account-key-file=" + key,
+                "--service-account-signing-key-file=" + key,
+                "--allow-privileged=true",
+                "--disable-admission-plugins=ServiceAccount");
+        start("kube-apiserver", server.with(List.of(further)));
         api = new ClientJavaKubeApi(new ClientBuilder()
                 .setBasePath(url)
                 .setVerifyingSsl(false)
@@ -120,13 +118,9 @@ public final class KubeApiServerProcess implements AutoCloseable {
         return port;
     }
 
-    private void run(String... command) throws IOException {
-        String name = Path.of(command[0]).getFileName().toString();
+    private void start(String name, Program program) throws IOException {
         try {
-            processes.add(new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(dir.resolve(name + ".log").toFile())
-                    .start());
+            processes.add(program.log(dir.resolve(name + ".log")).start());
         } catch (IOException e) {
             close();
             throw e;
@@ -138,7 +132,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         while (!ready()) {
             boolean alive = processes.stream().allMatch(Process::isAlive);
             if (!alive || scheduler.nanoTime() - end > 0) {
-                String log = Files.readString(dir.resolve("kube-apiserver.log"));
+                String log = Program.readLog(dir.resolve("kube-apiserver.log"));
                 close();
                 throw new IOException(
                         "kube-apiserver did not start: " + log.substring(Math.max(0, log.length() - 2000)));
@@ -185,24 +179,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
     /** Kills both programs and deletes their data. */
     @Override
     public void close() throws IOException {
-        processes.forEach(Process::destroyForcibly);
-        for (Process process : processes) {
-            try {
-                process.waitFor(); // or it could still write into the folder that is deleted next
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
-        try (var files = Files.walk(dir)) {
-            files.sorted(Comparator.reverseOrder()).forEach(KubeApiServerProcess::delete);
-        }
-    }
-
-    private static void delete(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        processes.forEach(Program::kill);
+        MoreFiles.deleteRecursively(dir, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 }

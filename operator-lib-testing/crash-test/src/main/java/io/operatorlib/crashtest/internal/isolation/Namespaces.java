@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.isolation;
 
 import io.operatorlib.testing.internal.Unshare;
+import io.operatorlib.testing.internal.process.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,25 +33,23 @@ public record Namespaces(Unshare way) {
     }
 
     private boolean works() {
-        return Unshare.succeeds(
-                create(Path.of("/tmp"), true, List.of("unshare", "--root=/tmp", "nsenter", "--version")), PROBE);
+        return create(Path.of("/tmp"), true, List.of("unshare", "--root=/tmp", "nsenter", "--version"))
+                .succeeds(PROBE);
     }
 
     /** Runs a command in new namespaces, in which a folder shows the root of this machine. */
-    ProcessBuilder create(Path hostView, boolean network, List<String> command) {
+    Program create(Path hostView, boolean network, List<String> command) {
+        String script = (network ? LOOPBACK_UP : "") + "mount -n --rbind / \"$0\" && exec \"$@\"";
         // in a session of its own, so that Ctrl-C leaves the order of the cleanup to us
-        var line = new ArrayList<>(List.of(Unshare.program("setsid")));
-        // the user must be mapped before the network exists, or its files in sysfs belong to the real root
-        line.addAll(way == Unshare.OF_USER ? way.create(List.of()) : List.of());
-        line.addAll(Unshare.PRIVILEGED.create(kinds(network)));
-        line.addAll(
-                List.of("/bin/sh", "-c", (network ? LOOPBACK_UP : "") + "mount -n --rbind / \"$0\" && exec \"$@\""));
-        line.add(hostView.toString());
-        line.addAll(command);
-        var builder = new ProcessBuilder(line).redirectErrorStream(true);
-        builder.environment().keySet().retainAll(Set.of("LANG", "LC_ALL"));
-        builder.environment().put("PATH", Unshare.PATH);
-        return builder;
+        var program = new Program(Unshare.program("setsid"))
+                // the user must be mapped before the network exists, or its files in sysfs belong to the real root
+                .with(way == Unshare.OF_USER ? way.create(List.of()) : List.of())
+                .with(Unshare.PRIVILEGED.create(kinds(network)))
+                .with(List.of("/bin/sh", "-c", script, hostView.toString()))
+                .with(command);
+        program.environment().keySet().retainAll(Set.of("LANG", "LC_ALL"));
+        program.environment().put("PATH", Unshare.PATH);
+        return program.mergeErrors();
     }
 
     /** The prefix of a command that runs in the namespaces of a process. No shell sees its variables. */

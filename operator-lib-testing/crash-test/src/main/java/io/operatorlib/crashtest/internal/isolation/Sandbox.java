@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.isolation;
 
 import com.google.common.io.Closer;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,11 +46,9 @@ public final class Sandbox implements Closeable {
         this.sockets = Files.createDirectories(sockets);
         this.network = !ports.isEmpty();
         List<String> command = network ? relay(ports.keySet()) : List.of("sh", "-c", "echo $0; read end", Relay.READY);
-        holder = namespaces
-                .create(root.hostView(), network, command)
-                .directory(sockets.toFile())
-                .start();
-        parts.<Closeable>register(() -> holder.destroyForcibly().onExit().join());
+        holder =
+                namespaces.create(root.hostView(), network, command).in(sockets).start();
+        parts.<Closeable>register(() -> Program.kill(holder));
         try {
             for (var port : ports.entrySet()) {
                 parts.register(new Relay(
@@ -66,7 +65,7 @@ public final class Sandbox implements Closeable {
     private static List<String> relay(Set<Integer> ports) {
         URI classes = URI.create(
                 Relay.class.getProtectionDomain().getCodeSource().getLocation().toString());
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        var command = new ArrayList<>(List.of(Program.JAVA.toString()));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", Path.of(classes).toString(), Relay.class.getName()));
         ports.forEach(port -> command.add(port.toString()));

@@ -2,6 +2,7 @@ package io.operatorlib.crashtest.internal.process;
 
 import io.operatorlib.crashtest.internal.isolation.Namespaces;
 import io.operatorlib.crashtest.internal.scenario.Launch;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,11 +57,8 @@ public final class OperatorProcess implements RunningOperator {
     public synchronized void start() throws IOException {
         pod.refresh();
         exitSeen = false;
-        var builder = new ProcessBuilder()
-                .directory(launch.directory().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        Map<String, String> environment = builder.environment();
+        var program = new Program().in(launch.directory()).log(log).withoutInput();
+        Map<String, String> environment = program.environment();
         isolate(environment, home, pod.temporaryFolder(home));
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
         environment.putAll(pod.variables());
@@ -69,8 +67,8 @@ public final class OperatorProcess implements RunningOperator {
         launch.environment().forEach((name, value) -> environment.put(name, fill(value)));
         environment.put("KUBECONFIG", kubeconfig.toString());
         Files.writeString(log, "--- crash-test starts the operator ---\n", StandardOpenOption.APPEND);
-        tree = new ProcessTree(builder.command(
-                pod.command(launch.command().stream().map(this::fill).toList(), environment)));
+        tree = new ProcessTree(
+                program, pod.command(launch.command().stream().map(this::fill).toList(), environment));
         starts++;
     }
 

@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.process;
 
 import com.google.common.collect.Sets;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -45,15 +47,13 @@ final class ProcessTree {
     private int samples;
     private boolean prioritySet;
 
-    ProcessTree(ProcessBuilder builder) throws IOException {
+    ProcessTree(Program program, List<String> command) throws IOException {
         Optional<String> setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
                 .filter(file -> Files.isExecutable(Path.of(file)))
                 .findFirst();
-        watchdog = setsid.isEmpty() ? null : new ProcessBuilder(setsid.get(), "/bin/sh", "-c", WATCHDOG).start();
+        watchdog = setsid.isEmpty() ? null : new Program(setsid.get(), "/bin/sh", "-c", WATCHDOG).start();
         try {
-            root = builder.command(Stream.concat(setsid.stream(), builder.command().stream())
-                            .toList())
-                    .start();
+            root = program.with(setsid.stream().toList()).with(command).start();
         } catch (IOException e) {
             endWatchdog();
             throw e;
@@ -63,7 +63,6 @@ final class ProcessTree {
             // PrintStream ignores a broken pipe: the run does not depend on the watchdog
             new PrintStream(watchdog.getOutputStream(), true, StandardCharsets.US_ASCII).println(root.pid());
         }
-        root.getOutputStream().close(); // as in a container, the input is empty
     }
 
     OptionalInt exitCode() {

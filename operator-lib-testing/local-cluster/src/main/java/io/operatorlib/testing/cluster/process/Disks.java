@@ -1,14 +1,13 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
-import io.operatorlib.testing.internal.Unshare;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,9 +52,8 @@ public final class Disks implements AutoCloseable {
         }
         try {
             // in a session of its own, for a terminal's Ctrl-C is for this program
-            return new Disks(new ProcessBuilder(Isolation.tool("setsid").toString(), "/bin/sh", "-c", JANITOR)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+            return new Disks(new Program(Isolation.tool("setsid"), "/bin/sh", "-c", JANITOR)
+                    .log(Path.of("/dev/null"))
                     .start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -120,10 +118,7 @@ public final class Disks implements AutoCloseable {
     }
 
     private static boolean run(String tool, String... arguments) {
-        var command = new ArrayList<String>();
-        command.add(Isolation.tool(tool).toString());
-        command.addAll(List.of(arguments));
-        return Unshare.succeeds(new ProcessBuilder(command), LONGEST);
+        return new Program(Isolation.tool(tool)).with(List.of(arguments)).succeeds(LONGEST);
     }
 
     /** Unmounts what is mounted; what was in it is gone. */

@@ -2,6 +2,7 @@ package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
 import io.operatorlib.testing.internal.Unshare;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,10 +87,9 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
     }
 
     private boolean works() {
-        var command = new ArrayList<>(enter());
         // AppArmor can grant a user namespace without capabilities, so the probe must use them
-        command.addAll(List.of("/bin/sh", "-c", mount + " -t tmpfs tmpfs /mnt && " + hostnameCommand("probe")));
-        return Unshare.succeeds(new ProcessBuilder(command), PROBE);
+        String probe = mount + " -t tmpfs tmpfs /mnt && " + hostnameCommand("probe");
+        return new Program().with(enter()).with(List.of("/bin/sh", "-c", probe)).succeeds(PROBE);
     }
 
     /** What a command is to be put behind so that it runs, as process 1, in namespaces of its own. */

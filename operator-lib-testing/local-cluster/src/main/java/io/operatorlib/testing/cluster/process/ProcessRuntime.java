@@ -6,7 +6,7 @@ import io.operatorlib.testing.cluster.kubelet.ContainerRuntime;
 import io.operatorlib.testing.cluster.kubelet.HostEntry;
 import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import io.operatorlib.testing.cluster.kubelet.Sandbox;
-import java.io.File;
+import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -152,10 +152,9 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
             environment.replaceAll((name, value) -> pod.network().translated(value));
             var script = script(pod, image, sandbox, withEnvironment(container, environment, pod.network()));
             Path file = Files.writeString(sandbox.resolve("setup.sh"), script.text());
-            var command = new ArrayList<>(isolation.enter());
-            command.addAll(List.of("/bin/sh", file.toString()));
+            var program = background().with(isolation.enter()).with(List.of("/bin/sh", file.toString()));
             var log = ContainerLog.begun(pod.log(container.name(), container.attempt()));
-            Process process = launch(background().command(command), environment);
+            Process process = launch(program, environment);
             var started = new ContainerProcess(container, process, sandbox, log, Instant.now());
             processes.put(container.id(), started);
             daemon(() -> follow(started), "container-" + container.id()).start();
@@ -212,18 +211,16 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Nothing to read, and one output. */
-    private static ProcessBuilder background() {
-        return new ProcessBuilder()
-                .redirectErrorStream(true)
-                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+    private static Program background() {
+        return new Program().mergeErrors().withoutInput();
     }
 
-    private Process launch(ProcessBuilder builder, Map<String, String> environment) throws IOException {
-        builder.directory(new File("/"));
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+    private Process launch(Program program, Map<String, String> environment) throws IOException {
+        program.in(Path.of("/"));
+        program.environment().clear();
+        program.environment().putAll(environment);
         try {
-            return launcher.submit(builder::start).get();
+            return launcher.submit(program::start).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -291,17 +288,13 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         }
         try {
             Process probe = join(process, desired, false, background());
-            if (!probe.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                probe.destroyForcibly();
+            if (!Program.awaitExit(probe, timeout)) {
                 return new ProbeResult(false, "command timed out: " + desired);
             }
             String output = new String(probe.getInputStream().readNBytes(PROBE_OUTPUT), StandardCharsets.UTF_8).strip();
             return new ProbeResult(probe.exitValue() == 0, output);
         } catch (IOException e) {
             return new ProbeResult(false, String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new ProbeResult(false, "interrupted");
         }
     }
 
@@ -317,7 +310,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new IOException("container not found (\"" + name + "\")"));
         awaitBegun(process);
-        return join(process, command, terminal, new ProcessBuilder());
+        return join(process, command, terminal, new Program());
     }
 
     /** Where a connection to a port of loopback ends, if it is made inside a pod. */
@@ -343,7 +336,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Begins a command in a container's namespaces, as its user, with its environment. */
-    private Process join(ContainerProcess process, List<String> command, boolean terminal, ProcessBuilder builder)
+    private Process join(ContainerProcess process, List<String> command, boolean terminal, Program program)
             throws IOException {
         var inside = process.inside();
         if (inside.isEmpty() || !process.begun()) {
@@ -359,7 +352,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         var environment = new LinkedHashMap<>(
                 images.find(container.image()).map(LocalImage::environment).orElse(Map.of()));
         environment.putAll(container.environment());
-        return launch(builder.command(terminal ? isolation.atATerminal(joining) : joining), environment);
+        return launch(program.with(terminal ? isolation.atATerminal(joining) : joining), environment);
     }
 
     @Override

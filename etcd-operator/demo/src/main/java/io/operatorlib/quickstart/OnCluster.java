@@ -1,15 +1,20 @@
 package io.operatorlib.quickstart;
 
 import io.operatorlib.KubeApis;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * The program behind {@code ./quickstart --on KUBECONFIG}: the demo, run on an existing cluster, in a namespace of
@@ -23,15 +28,31 @@ public final class OnCluster {
     // held by a strong reference, because the JDK may collect a logger together with its level
     private static final Logger TRANSPORT = Logger.getLogger("io.grpc");
 
+    @Command(name = "OnCluster")
+    @SuppressWarnings("NullAway.Init") // picocli sets the parameters
+    static final class Options {
+        @Parameters(index = "0")
+        Path kubeconfig;
+
+        @Parameters(index = "1")
+        Path kubectl;
+
+        @Parameters(index = "2", description = "the folder of its module")
+        Path operator;
+
+        @Parameters(index = "3", arity = "0..1", description = "in place of the manifest's")
+        List<String> image = new ArrayList<>();
+
+        @Option(names = "--live")
+        boolean live;
+    }
+
     private OnCluster() {}
 
-    /** {@code KUBECONFIG KUBECTL OPERATOR_FOLDER [--live] [IMAGE]}: the image in place of the manifest's. */
     public static void main(String[] args) throws Exception {
         TRANSPORT.setLevel(Level.WARNING); // the transport of the etcd client would write to the terminal
-        var options = List.of(args).subList(3, args.length);
-        boolean live = options.contains("--live");
-        var image = options.subList(live ? 1 : 0, options.size());
-        run(Path.of(args[0]), Path.of(args[1]), Path.of(args[2]), image, new Teller(System.out, live));
+        var given = CommandLines.parseOrExit(new Options(), args);
+        run(given.kubeconfig, given.kubectl, given.operator, given.image, new Teller(System.out, given.live));
     }
 
     /** Tells the demo. */

@@ -71,13 +71,7 @@ public final class Quickstart {
     }
 
     public static void main(String[] args) throws Exception {
-        var options = new Options();
-        try {
-            CommandLines.parse(options, args);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.exit(2);
-        }
+        var options = CommandLines.parseOrExit(new Options(), args);
         Path folder = Files.createTempDirectory("operator-lib-");
         Path log = folder.resolve("cluster.log");
         System.setProperty("operatorlib.log", log.toString());

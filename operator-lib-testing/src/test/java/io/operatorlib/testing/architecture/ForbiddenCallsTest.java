@@ -71,7 +71,8 @@ class ForbiddenCallsTest {
                             "io.operatorlib.testing.SkippedTests",
                             "io.operatorlib.testing.apiproxy.ApiProxyMain",
                             "io.operatorlib.testing.cluster.LocalClusterMain",
-                            "io.operatorlib.testing.cluster.images.Httpd")
+                            "io.operatorlib.testing.cluster.images.Httpd",
+                            "io.operatorlib.testing.internal.CommandLines")
                     .contains(outermost(type)));
 
     private static String outermost(JavaClass type) {

@@ -18,6 +18,7 @@ public final class CommandLines {
         var parser = new CommandLine(options)
                 .setOverwrittenOptionsAllowed(true)
                 .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Duration.class, CommandLines::parseDuration);
         if (List.of(arguments).contains("--help")) {
             throw new IllegalArgumentException(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
@@ -30,6 +31,17 @@ public final class CommandLines {
             String mistake = (e.getCause() instanceof IllegalArgumentException cause ? cause : e).getMessage();
             throw new IllegalArgumentException(mistake + "\n" + parser.getUsageMessage(CommandLine.Help.Ansi.OFF), e);
         }
+    }
+
+    /** The same, but a mistake is printed and ends the process with the code 2. */
+    public static <T> T parseOrExit(T options, String... arguments) {
+        try {
+            parse(options, arguments);
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(2);
+        }
+        return options;
     }
 
     private static Duration parseDuration(String text) {

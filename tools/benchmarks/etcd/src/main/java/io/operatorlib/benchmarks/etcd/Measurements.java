@@ -5,8 +5,8 @@ import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +16,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * Measures how long the operator takes, compared with the same changes by hand, and what it costs while nothing changes. It only
  * prints the results.
- *
- * <p>{@code Measurements ETCD_FOLDER OPERATOR_FOLDER create|replace|upgrade|tls|steady|kill [rounds] [seed]}. {@code upgrade} needs
- * several folders with consecutive minor versions of etcd, separated by colons; {@code tls} measures each folder.
  */
 public final class Measurements {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
@@ -36,12 +34,41 @@ public final class Measurements {
     private static final Duration WARM_UP = Duration.ofSeconds(60);
 
     private static final Duration STEADY = Duration.ofSeconds(60);
-    private static final int STEADY_CLUSTERS = 10;
-    private static final int ROUNDS = 9;
-    private static final int UPGRADES = 5;
-    private static final int TLS_CHANGES = 3;
-    private static final int KILLS = 50;
     private static final String OPERATOR = "system:serviceaccount:etcd-operator:etcd-operator";
+
+    enum Subject {
+        CREATE(9),
+        REPLACE(9),
+        UPGRADE(5),
+        TLS(3),
+        STEADY(10),
+        KILL(50);
+
+        private final int rounds;
+
+        Subject(int rounds) {
+            this.rounds = rounds;
+        }
+    }
+
+    @Command(name = "Measurements")
+    @SuppressWarnings("NullAway.Init") // picocli sets the parameters
+    static final class Arguments {
+        @Parameters(index = "0", arity = "1", split = ":", description = "folders; upgrade needs consecutive versions")
+        List<Path> etcds;
+
+        @Parameters(index = "1", description = "the folder of its module")
+        Path operator;
+
+        @Parameters(index = "2", description = "${COMPLETION-CANDIDATES}")
+        Subject subject;
+
+        @Parameters(index = "3", arity = "0..1", description = "for steady, the number of clusters")
+        int rounds;
+
+        @Parameters(index = "4", arity = "0..1")
+        long seed = 1;
+    }
 
     private final LocalPrograms programs;
     private final Path folder;
@@ -56,35 +83,28 @@ public final class Measurements {
     }
 
     public static void main(String[] args) throws Exception {
-        var etcds =
-                Stream.of(args[0].split(File.pathSeparator, -1)).map(Path::of).toList();
-        var programs = new LocalPrograms(etcds.get(0), Path.of(args[1]), etcds.subList(1, etcds.size()));
-        int rounds = args.length > 3 ? Integer.parseInt(args[3]) : 0;
-        long seed = args.length > 4 ? Long.parseLong(args[4]) : 1;
+        var given = CommandLines.parseOrExit(new Arguments(), args);
+        var programs =
+                new LocalPrograms(given.etcds.get(0), given.operator, given.etcds.subList(1, given.etcds.size()));
+        int rounds = given.rounds > 0 ? given.rounds : given.subject.rounds;
         Path folder = Files.createTempDirectory("operator-lib-");
         var options = programs.options(folder);
         try (var cluster =
-                LocalCluster.start(args[2].equals("kill") ? LocalPrograms.withShortBackoff(options) : options)) {
+                LocalCluster.start(given.subject == Subject.KILL ? LocalPrograms.withShortBackoff(options) : options)) {
             var measurements = new Measurements(programs, folder, cluster);
             // with one replica, the process that reconciles is the one that is measured or killed
             measurements.admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml"))
                     .replace("replicas: 2", "replicas: 1"));
             until("the operator is ready", measurements.admin::operatorReady);
-            switch (args[2]) {
-                case "create" -> measurements.create(rounds > 0 ? rounds : ROUNDS);
-                case "replace" -> measurements.replace(rounds > 0 ? rounds : ROUNDS);
-                case "upgrade" ->
-                    new UpgradeMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand"))
-                            .run(rounds > 0 ? rounds : UPGRADES);
-                case "tls" ->
-                    new TlsMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand"))
-                            .run(rounds > 0 ? rounds : TLS_CHANGES);
-                case "steady" -> measurements.steady(rounds > 0 ? rounds : STEADY_CLUSTERS);
-                case "kill" ->
-                    new OperatorCrashes(measurements.admin, programs.etcdVersion(), seed)
-                            .run(rounds > 0 ? rounds : KILLS);
-                default ->
-                    throw new IllegalArgumentException("create, replace, upgrade, tls, steady or kill, not " + args[2]);
+            switch (given.subject) {
+                case CREATE -> measurements.create(rounds);
+                case REPLACE -> measurements.replace(rounds);
+                case UPGRADE ->
+                    new UpgradeMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand")).run(rounds);
+                case TLS ->
+                    new TlsMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand")).run(rounds);
+                case STEADY -> measurements.steady(rounds);
+                case KILL -> new OperatorCrashes(measurements.admin, programs.etcdVersion(), given.seed).run(rounds);
             }
         } finally {
             Folders.delete(folder);

@@ -1,5 +1,8 @@
 package io.operatorlib.testing.apiproxy;
 
+import static com.google.common.collect.Comparators.max;
+import static com.google.common.collect.Comparators.min;
+
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Call;
@@ -14,9 +17,12 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -109,30 +115,35 @@ public final class ApiProxyMain {
             }
             System.out.println("KUBECONFIG="
                     + ShellWords.quote(settings.proxied.toAbsolutePath().toString()) + " leads through the proxy");
-            injectFaults(proxy, settings, new RealScheduler(), System.out);
+            injectFaults(
+                    fault -> fault.begin(proxy, settings::concerns)::end, settings, new RealScheduler(), System.out);
         }
     }
 
-    private static void injectFaults(ApiProxy proxy, Settings settings, Scheduler scheduler, PrintStream out)
+    /** @param inject begins a fault, and returns what ends it */
+    static void injectFaults(
+            Function<ApiFaultKind, Runnable> inject, Settings settings, Scheduler scheduler, PrintStream out)
             throws InterruptedException {
         var random = new SplittableRandom(settings.seed);
         var all = List.of(ApiFaultKind.values());
         long begin = scheduler.nanoTime();
-        long whole = settings.duration == null ? Long.MAX_VALUE : settings.duration.toNanos();
-        scheduler.sleep(settings.every);
-        while (scheduler.nanoTime() - begin < whole) {
+        Duration whole = settings.duration == null ? ChronoUnit.FOREVER.getDuration() : settings.duration;
+        Supplier<Duration> left = () -> max(Duration.ZERO, whole.minusNanos(scheduler.nanoTime() - begin));
+        scheduler.sleep(min(settings.every, left.get()));
+        while (!left.get().isZero()) {
             var fault = all.get(random.nextInt(all.size()));
             long millis = random.nextLong(settings.longest.toMillis() / 4, settings.longest.toMillis() + 1);
+            Duration length = min(Duration.ofMillis(millis), left.get());
             out.printf(
                     Locale.ROOT,
                     "%6.1f s: for %.1f s %s%n",
                     (scheduler.nanoTime() - begin) / 1e9,
-                    millis / 1e3,
+                    length.toMillis() / 1e3,
                     fault.description());
-            var rule = fault.begin(proxy, settings::concerns);
-            scheduler.sleep(Duration.ofMillis(millis));
-            rule.end();
-            scheduler.sleep(settings.every.minusMillis(Math.min(millis, settings.every.toMillis())));
+            Runnable end = inject.apply(fault);
+            scheduler.sleep(length);
+            end.run();
+            scheduler.sleep(min(max(Duration.ZERO, settings.every.minus(length)), left.get()));
         }
     }
 }

@@ -1,11 +1,17 @@
 package io.operatorlib.testing.apiproxy;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.internal.CommandLines;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +23,7 @@ class ApiProxyMainTest {
         "./config ././config, would be overwritten",
         "./config ./proxied --pod-kubeconfig ./config, would be overwritten",
         "./config ./proxied --for 5m, '5m is no duration, such as PT10S'",
+        "./config ./proxied --longest=-PT1S, -PT1S is negative",
         "./missing ./proxied, there is no file"
     })
     void aWrongArgumentIsRefusedWithItsReason(String line, String message, @TempDir Path folder) throws IOException {
@@ -29,5 +36,19 @@ class ApiProxyMainTest {
                 .isThrownBy(() -> CommandLines.parse(new ApiProxyMain.Settings(), arguments)
                         .checkFiles())
                 .withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT2S, 0", "PT10.1S, 1", "PT25S, 2"})
+    void theRunEndsOnTimeBeforeDuringAndAfterAFault(Duration time, int faults) throws InterruptedException {
+        var settings = CommandLines.parse(new ApiProxyMain.Settings(), "config", "proxied", "--for=" + time);
+        var ended = new ArrayList<ApiFaultKind>();
+        try (var sim = Sim.seeded(1);
+                var out = new PrintStream(OutputStream.nullOutputStream())) {
+            ApiProxyMain.injectFaults(fault -> () -> ended.add(fault), settings, sim.scheduler(), out);
+
+            assertThat(sim.elapsed()).isEqualTo(time);
+            assertThat(ended).hasSize(faults);
+        }
     }
 }

@@ -10,9 +10,9 @@ public final class CommandLines {
     private CommandLines() {}
 
     /**
-     * Fills an object that has the annotations of picocli.
+     * Fills an object that has the annotations of picocli. {@code --help} prints the usage, and ends the process with the code 0.
      *
-     * @throws IllegalArgumentException with the mistake and the usage in its message; for {@code --help}, only the usage
+     * @throws IllegalArgumentException with the mistake and the usage in its message
      */
     public static <T> T parse(T options, String... arguments) {
         var parser = new CommandLine(options)
@@ -21,7 +21,8 @@ public final class CommandLines {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Duration.class, CommandLines::parseDuration);
         if (List.of(arguments).contains("--help")) {
-            throw new IllegalArgumentException(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
+            parser.usage(System.out, CommandLine.Help.Ansi.OFF);
+            System.exit(0);
         }
         try {
             parser.parseArgs(arguments);
@@ -46,7 +47,11 @@ public final class CommandLines {
 
     private static Duration parseDuration(String text) {
         try {
-            return Duration.parse(text);
+            Duration duration = Duration.parse(text);
+            if (duration.isNegative()) {
+                throw new IllegalArgumentException(text + " is negative: give a duration such as PT10S");
+            }
+            return duration;
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException(text + " is no duration, such as PT10S or PT5M", e);
         }

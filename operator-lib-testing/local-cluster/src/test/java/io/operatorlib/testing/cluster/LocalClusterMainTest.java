@@ -26,12 +26,7 @@ class LocalClusterMainTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "--port 70000, --port 70000: a port",
-        "--image a, a = is missing",
-        "--prot 1, Unknown option",
-        "--help, Usage:"
-    })
+    @CsvSource({"--port 70000, --port 70000: a port", "--image a, a = is missing", "--prot 1, Unknown option"})
     void aMistakeIsReportedWithTheUsage(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> parse(line))

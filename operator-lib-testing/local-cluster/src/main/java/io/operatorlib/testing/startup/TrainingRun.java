@@ -64,6 +64,7 @@ final class TrainingRun {
         Path scratch = Files.createTempDirectory("training-");
         Path kubeconfig = scratch.resolve("kubeconfig");
         Path output = scratch.resolve("output");
+        List.of(scratch, kubeconfig, output).forEach(file -> file.toFile().deleteOnExit()); // after a signal
         try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
             https.writeKubeconfig(kubeconfig);
             Map<String, String> variables = program.environment();
@@ -81,6 +82,7 @@ final class TrainingRun {
                 variables.put(InstallOptions.PROBE_PORT, String.valueOf(probes.getLocalPort()));
             }
             Process operator = program.log(output).start();
+            Program.killAtShutdown(operator);
             try {
                 new TrainingRun(scheduler, server, operator, output).train(manifests);
             } finally {

@@ -126,6 +126,32 @@ class ClassArchiveIT {
                 .contains("io.operatorlib.Operator source: shared objects file", "name: notes.example.com");
     }
 
+    static final class Idle {
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            Files.createFile(Path.of("started"));
+            Thread.currentThread().join();
+        }
+    }
+
+    @Test
+    void sigtermLeavesNeitherTheOperatorNorATemporaryFile(@TempDir Path temporary) throws IOException {
+        copyJars();
+        try (var archive = Command.java(ClassArchive.class, "-Djava.io.tmpdir=" + temporary)
+                .with(app, Idle.class.getName(), manifest)
+                .start()) {
+            archive.await(() -> Files.exists(app.resolve("started")));
+            ProcessHandle operator = archive.process().children().findFirst().orElseThrow();
+            try {
+                archive.terminate().awaitExit();
+
+                assertThat(operator.isAlive()).isFalse();
+                assertThat(temporary).isEmptyDirectory();
+            } finally {
+                operator.destroyForcibly();
+            }
+        }
+    }
+
     @Test
     void anOperatorThatEndsIsReportedWithItsOutput() throws IOException {
         Files.createFile(app.resolve("lib/empty.jar"));

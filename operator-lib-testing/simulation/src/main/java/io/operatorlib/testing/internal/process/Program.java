@@ -113,6 +113,15 @@ public final class Program {
         process.onExit().join();
     }
 
+    /** Kills a process when this JVM shuts down, as on SIGTERM. The hook stays until then, so this is for main programs. */
+    public static void killAtShutdown(Process process) {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(process), "kill-" + process.pid()));
+        } catch (IllegalStateException shuttingDown) {
+            kill(process);
+        }
+    }
+
     /** Unlike {@link Files#readString}, accepts a character that is half written. */
     public static String readLog(Path file) throws IOException {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

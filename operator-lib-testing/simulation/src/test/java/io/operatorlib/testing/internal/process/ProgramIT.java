@@ -1,0 +1,41 @@
+package io.operatorlib.testing.internal.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import testsupport.Command;
+
+class ProgramIT {
+    @Test
+    void aRunHasNoInputAndReturnsMoreOutputThanAPipeHolds() throws IOException {
+        var result = new Program("sh", "-c", "echo error >&2; cat; seq 50000; exit 3").run(Duration.ofMinutes(5));
+
+        assertThat(result.output()).endsWith("50000\nerror\n");
+        assertThat(result.exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void aRunFailsAtItsDeadline() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> new Program("sleep", 3600).run(Duration.ZERO))
+                .withMessage("no end after PT0S: sleep 3600");
+    }
+
+    @Test
+    void theChildrenOfAProcessAreKilledAtItsDeadline() throws InterruptedException {
+        try (var shell =
+                Command.of("sh", "-c", "sleep 3600 & echo started; wait").start()) {
+            shell.awaitLine("started");
+            ProcessHandle child = shell.process().children().findFirst().orElseThrow();
+
+            assertThat(Program.awaitExit(shell.process(), Duration.ZERO)).isFalse();
+            // a container may have no process that reaps orphans, but a zombie has no command
+            while (child.info().command().isPresent()) {
+                Thread.sleep(10);
+            }
+        }
+    }
+}

@@ -35,7 +35,7 @@ public final class Run {
     private final RunPlan plan;
     private final Testbed testbed;
     private final StepPlayer player;
-    private final Traffic traffic = new Traffic();
+    private final Traffic traffic;
     private final Injector injector;
     private final ClusterView view;
     private final Supervisor supervisor;
@@ -45,17 +45,17 @@ public final class Run {
     /** Whether the operator was down from the middle of one step until after the next. */
     private boolean cutShort;
 
-    private Run(Scenario scenario, RunPlan plan, BooleanSupplier cancelled, Testbed testbed) {
+    private Run(Scenario scenario, RunPlan plan, BooleanSupplier cancelled, Testbed testbed, Traffic traffic) {
         ClusterClient cluster = testbed.cluster().client();
         this.scenario = scenario;
         this.plan = plan;
         this.testbed = testbed;
+        this.traffic = traffic;
         this.player = new StepPlayer(testbed.cluster());
         this.injector = new Injector(plan.faults(), testbed.proxy(), traffic, testbed.operator(), cluster);
         this.view = new ClusterView(cluster, scenario.ignored());
         this.supervisor =
                 new Supervisor(scenario.waits(), plan.isReference(), cancelled, testbed, traffic, injector, view);
-        traffic.record(testbed.proxy());
         injector.install();
     }
 
@@ -66,16 +66,19 @@ public final class Run {
         Path folder = Files.createTempDirectory("crash-test");
         try (var testbed = new Testbed(scenario, folder)) {
             testbed.setUp();
-            return playOn(testbed, scenario, plan, cancelled);
+            var traffic = new Traffic();
+            traffic.record(testbed.proxy());
+            return playOn(testbed, traffic, scenario, plan, cancelled);
         } finally {
             Folders.delete(folder);
         }
     }
 
-    /** @param testbed is set up */
-    static RunResult playOn(Testbed testbed, Scenario scenario, RunPlan plan, BooleanSupplier cancelled)
+    /** @param testbed is set up, and its traffic is being recorded */
+    static RunResult playOn(
+            Testbed testbed, Traffic traffic, Scenario scenario, RunPlan plan, BooleanSupplier cancelled)
             throws IOException, InterruptedException {
-        return new Run(scenario, plan, cancelled, testbed).playSteps();
+        return new Run(scenario, plan, cancelled, testbed, traffic).playSteps();
     }
 
     private RunResult playSteps() throws IOException, InterruptedException {

@@ -12,9 +12,12 @@ import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import io.operatorlib.testing.internal.upgrade.UpgradeComparison;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,6 +40,7 @@ final class UpgradeRecorder {
     private final Map<String, List<Disruption>> refusedCrds = new TreeMap<>();
     private List<JsonObject> before = List.of();
     private String gap = "";
+    private volatile boolean reacted;
 
     /** @param installed tells the operator's own objects, which an upgrade is meant to change */
     UpgradeRecorder(ClusterClient cluster, Predicate<JsonObject> installed) {
@@ -56,15 +60,33 @@ final class UpgradeRecorder {
         proxy.on(ofCrd.negate()
                         .and(Calls::isWrite)
                         .and(call -> !call.subresource().equals("status")))
-                .then(this::readWritten);
+                .then(call -> readTarget(call).ifPresent(this::add));
     }
 
-    private void readWritten(Call call) {
+    /** Reads the object before and after each write of the steps, until one has changed it. */
+    void detectReaction(ApiProxy proxy, Predicate<Call> inSteps) {
+        Map<Call, List<JsonObject>> targets = Collections.synchronizedMap(new IdentityHashMap<>());
+        proxy.on(call -> !reacted && Calls.isWrite(call) && inSteps.test(call))
+                .before(call -> readTarget(call).ifPresent(target -> targets.put(call, target)));
+        proxy.on(targets::containsKey).then(call -> {
+            if (readTarget(call).filter(now -> !now.equals(targets.get(call))).isPresent()) {
+                reacted = true;
+            }
+        });
+        proxy.on(Calls::isWrite).observe((call, status) -> targets.remove(call));
+    }
+
+    boolean reacted() {
+        return reacted;
+    }
+
+    private Optional<List<JsonObject>> readTarget(Call call) {
         String name = RequestBodies.name(call);
         try {
-            add(cluster.objects(call.group(), call.resource(), name.contains("*") ? "" : name));
+            return Optional.of(cluster.objects(call.group(), call.resource(), name.contains("*") ? "" : name));
         } catch (ApiException e) {
             noteGap("what it wrote could not be read: " + e.getMessage());
+            return Optional.empty();
         }
     }
 

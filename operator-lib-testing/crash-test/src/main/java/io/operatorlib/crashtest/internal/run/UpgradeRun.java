@@ -42,6 +42,7 @@ public final class UpgradeRun {
      * What happened.
      *
      * @param today null if today's release did not play its steps
+     * @param reacted whether today's release changed an object in its steps
      * @param invalid the updates of single objects that stayed invalid, and only for today's release
      * @param compared the number of objects of each kind that the earlier release left
      * @param obstacle why the run could not go on, or empty
@@ -49,6 +50,7 @@ public final class UpgradeRun {
     public record Result(
             RunResult earlier,
             @Nullable RunResult today,
+            boolean reacted,
             List<Disruption> disruptions,
             List<String> invalid,
             Map<String, Long> compared,
@@ -101,6 +103,7 @@ public final class UpgradeRun {
             return new Result(
                     first,
                     todaysRun,
+                    recorder.reacted(),
                     List.copyOf(disruptions),
                     invalidToday.notIn(invalidEarlier),
                     recorder.countKinds(),
@@ -121,7 +124,7 @@ public final class UpgradeRun {
             traffic.record(testbed.proxy());
             invalidEarlier.record(testbed.proxy());
             var plan = RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), step -> false);
-            RunResult run = Run.playOn(testbed, earlier, plan, cancelled);
+            RunResult run = Run.playOn(testbed, traffic, earlier, plan, cancelled);
             recorder.begin(); // while its conversion webhook still answers
             testbed.operator().kill();
             traffic.leases().forEach(cluster.client()::deleteLease);
@@ -140,12 +143,15 @@ public final class UpgradeRun {
                 + Durations.format(today.waits().patience()) + " after its steps");
         try (var testbed = new Testbed(today, folder, cluster)) {
             testbed.setUp(replacement.remainder());
+            var traffic = new Traffic();
+            traffic.record(testbed.proxy());
             recorder.record(testbed.proxy());
+            recorder.detectReaction(testbed.proxy(), call -> traffic.write(call).step() > 0);
             invalidToday.record(testbed.proxy());
             var plan = RunPlan.reference(
                     today.waits().quiet().multipliedBy(TODAYS_PAUSE),
                     step -> step == today.steps().size());
-            todaysRun = Run.playOn(testbed, today, plan, cancelled);
+            todaysRun = Run.playOn(testbed, traffic, today, plan, cancelled);
             disruptions.addAll(recorder.end());
         }
     }

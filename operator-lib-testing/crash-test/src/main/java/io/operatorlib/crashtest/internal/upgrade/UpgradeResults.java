@@ -53,6 +53,11 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
                 }
             }
             obstacle = findObstacle("today's release", upgrade.today(), today).orElse(obstacle);
+            if (obstacle.isEmpty() && !run.reacted()) {
+                obstacle =
+                        "today's release: the operator's writes changed nothing that is compared, so nothing shows that it"
+                                + " works. Give upgrade.then a step to which it must react, with a wait for the result.";
+            }
         }
         if (obstacle.isEmpty()) {
             upgrade.expected()

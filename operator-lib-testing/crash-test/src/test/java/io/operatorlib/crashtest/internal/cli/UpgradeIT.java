@@ -124,6 +124,15 @@ class UpgradeIT {
     }
 
     @Test
+    void aReleaseThatOnlyRepeatsItsFirstWriteIsNotTested() throws IOException {
+        edit("tiny.py", "new.py", "gadget[\"spec\"][\"size\"]", "3");
+        edit("tiny.py, shop, v2", "new.py, shop, v2");
+        edit(", wait: Gadget/a status.size=2", "");
+
+        run().ends(2, "is incomplete", "today's release: the operator's writes changed nothing");
+    }
+
+    @Test
     void aReleaseThatExitsFails() throws IOException {
         edit("tiny.py, shop, v2", "-c, pass");
 

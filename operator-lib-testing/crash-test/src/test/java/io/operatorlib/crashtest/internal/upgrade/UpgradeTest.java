@@ -114,6 +114,7 @@ class UpgradeTest {
                 new UpgradeRun.Result(
                         run(1, List.of()),
                         run(stepOfWrite, refused, symptoms),
+                        stepOfWrite > 0,
                         List.of(changed),
                         List.of(),
                         Map.of(),

@@ -37,6 +37,11 @@ enum ShopRelease {
     FIRST,
     /** Adds a child, a label outside the pod template, a generated key elsewhere, and a printer column. */
     HARMLESS,
+    /** Successors of {@link #HARMLESS}, whose token no pod names. */
+    RENAMED_SECRET,
+    RENAMED_KEY,
+    /** Has the new name only for new shops. */
+    KEPT_SECRET,
     POD_LABEL,
     OTHER_CHECKSUM,
     RENAMED_CHILD,
@@ -85,7 +90,7 @@ enum ShopRelease {
         var kind = Kind.of("example.com", "v1", "Shop", spec, ShopStatus.class);
         Crd crd = Crd.hub(kind).revision(this == FIRST ? 2 : this == LOWER_REVISION ? 1 : 3);
         return Operator.named("shop")
-                .crd(this == HARMLESS || this == LOWER_REVISION ? crd.printerColumn("Image", ".spec.image") : crd)
+                .crd(hasMetrics() || this == LOWER_REVISION ? crd.printerColumn("Image", ".spec.image") : crd)
                 .namespaces(this == OTHER_NAMESPACE ? List.of("other") : List.of())
                 .leaderElection(LeaderElection.lease("shop"))
                 .controller(Controller.of(kind)
@@ -141,11 +146,15 @@ enum ShopRelease {
         String tool = this == JOB_IMAGE ? "tool:2" : "tool:1";
         var job = new V1Job().metadata(seen.childMeta("import")).spec(new V1JobSpec().template(pods(tool, "Never")));
         var plan = Plan.<ShopStatus>withoutStatus();
-        if (this == HARMLESS) {
+        if (hasMetrics()) {
+            boolean isNew = seen.owned(V1Secret.class).stream()
+                    .noneMatch(secret -> "a-metrics".equals(secret.getMetadata().getName()));
+            boolean renamed = this == RENAMED_SECRET || (this == KEPT_SECRET && isNew);
             web.getMetadata().putLabelsItem("version", "2");
             plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta("dashboard")))
-                    .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("metrics")))
-                            .password("token"));
+                    .generate(
+                            GeneratedSecret.of(new V1Secret().metadata(seen.childMeta(renamed ? "scrape" : "metrics")))
+                                    .password(this == RENAMED_KEY ? "bearer" : "token"));
         }
         return plan.apply(url)
                 .apply(web)
@@ -158,5 +167,9 @@ enum ShopRelease {
                 .spec(new V1PodSpec()
                         .restartPolicy(restart)
                         .addContainersItem(new V1Container().name("main").image(image)));
+    }
+
+    private boolean hasMetrics() {
+        return Set.of(HARMLESS, RENAMED_SECRET, RENAMED_KEY, KEPT_SECRET).contains(this);
     }
 }

@@ -53,6 +53,16 @@ class UpgradesTest {
     }
 
     @Test
+    void aValueThatIsGeneratedAgainUnderAnotherNameFailsAlthoughNoPodNamesIt() {
+        Upgrades.record(ShopRelease.HARMLESS.scenario(), folder.resolve("1.yaml"), ShopRelease.URL);
+
+        assertThatThrownBy(() -> Upgrades.verify(ShopRelease.RENAMED_SECRET.scenario(), folder))
+                .hasMessageContainingAll("changed Secret default/a-metrics: data.token", "default/a-scrape/token");
+        Upgrades.verify(ShopRelease.RENAMED_KEY.scenario(), folder, "changed Secret default/a-metrics: data.token");
+        Upgrades.verify(ShopRelease.KEPT_SECRET.scenario(), folder);
+    }
+
+    @Test
     void anExpectationCoversOnlyItsFieldAndMustOccur() {
         String label = "restarted Deployment default/a-web: *.labels.version";
         Upgrades.verify(ShopRelease.POD_LABEL.scenario(), FIRST, label);

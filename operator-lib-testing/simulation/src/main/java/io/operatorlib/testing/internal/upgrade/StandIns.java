@@ -84,6 +84,11 @@ final class StandIns {
         return values;
     }
 
+    static List<String> generatedKeys(JsonObject secret) {
+        String keys = Json.text(secret, "metadata", "annotations", FieldTakeover.GENERATED_KEYS);
+        return keys.isEmpty() ? List.of() : List.of(keys.split(",", -1));
+    }
+
     static boolean isStandIn(String base64) {
         return decode(base64).matches("(\\{\")?" + PREFIX + "[0-9a-f]{" + (LENGTH - PREFIX.length()) + "}(\":\\{}})?");
     }
@@ -93,8 +98,7 @@ final class StandIns {
         JsonElement request = review.remove("request");
         JsonObject secret = Json.object(request, "object");
         boolean byOperator = Json.text(request, "userInfo", "username").equals(SimInternals.operatorName(cluster));
-        var generated = List.of(Json.text(secret, "metadata", "annotations", FieldTakeover.GENERATED_KEYS)
-                .split(",", -1));
+        List<String> generated = generatedKeys(secret);
         var patch = new JsonArray();
         for (String key : Json.object(secret, "data").keySet()) {
             var original = new Original(Json.key(secret) + "/" + key, Json.text(secret, "data", key));

@@ -135,6 +135,7 @@ public final class UpgradeRun {
         SimInternals.dropUnknownFields(cluster);
         setUp(standIns);
         standIns.stop();
+        List<JsonObject> fresh = state.objects();
         var crds = new CrdUpgrades(cluster, state);
         load(record);
         var changes = new ArrayList<JsonObject>();
@@ -151,6 +152,7 @@ public final class UpgradeRun {
             problems.addAll(crds.applyRefused());
             problems.addAll(finish(record));
             found.addAll(UpgradeComparison.compare(record.objects(), changes, state.objects()));
+            found.addAll(RenamedSecrets.find(record.objects(), state.objects(), fresh));
             expected.unmet(found).forEach(pattern -> problems.add("expected, but did not occur: " + pattern));
         }
         List<Disruption> unexpected = expected.unexpected(found);

@@ -36,7 +36,7 @@ public sealed interface FaultReport permits HarmTable {
     /** The number of runs in which the planned fault was injected. Every other run is among the {@link #failures}. */
     default int injected() {
         return runs()
-                - (int) SimInternals.findings(this).stream()
+                - (int) SimInternals.Unstable.findings(this).stream()
                         .filter(failure -> failure.message().equals(InjectionRuns.NOT_INJECTED))
                         .count();
     }
@@ -64,12 +64,12 @@ public sealed interface FaultReport permits HarmTable {
                 ways(),
                 runs(),
                 runs() == ways() * moments().size() ? "" : " (a sample)",
-                SimInternals.findings(this).size(),
+                SimInternals.Unstable.findings(this).size(),
                 injected(),
                 realTime().toNanos() / 1e9,
                 steps(),
                 virtualTime().toSeconds() / 3600.0,
-                String.join("; ", SimInternals.findings(this).notChecked()));
+                String.join("; ", SimInternals.Unstable.findings(this).notChecked()));
     }
 
     /** The summaries of several scenarios with the same kind of fault, and their sum in the last line. */
@@ -85,7 +85,8 @@ public sealed interface FaultReport permits HarmTable {
                 reports.get(0).ways(),
                 reports.stream().mapToInt(FaultReport::runs).sum(),
                 reports.stream()
-                        .mapToInt(report -> SimInternals.findings(report).size())
+                        .mapToInt(
+                                report -> SimInternals.Unstable.findings(report).size())
                         .sum(),
                 reports.stream().mapToInt(FaultReport::injected).sum(),
                 reports.stream()

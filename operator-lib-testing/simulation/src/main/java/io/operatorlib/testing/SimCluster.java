@@ -30,6 +30,7 @@ import io.operatorlib.testing.internal.Manifests;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.SimInstallation;
 import io.operatorlib.testing.internal.gc.GarbageCollector;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,9 @@ import java.util.function.UnaryOperator;
  * has no namespace.
  */
 public final class SimCluster {
+    /** How long a test waits until the API server serves the kind of an object. */
+    private static final Duration SERVED = Duration.ofMinutes(5);
+
     /** The identity of an operator that may do everything. */
     public static final Caller OPERATOR = Caller.user("operator", Caller.MASTERS);
 
@@ -157,7 +161,7 @@ public final class SimCluster {
 
     /** Serves a kind of another project without its CRD file. The API server then neither validates its objects nor sets defaults. */
     public void serve(ObjectKind<?> kind) {
-        if (!SimInternals.serves(this, kind.apiVersion(), kind.kind())) {
+        if (!serves(kind.apiVersion(), kind.kind())) {
             create(Manifests.openCrd(KindRef.of(kind)));
         }
     }
@@ -282,9 +286,24 @@ public final class SimCluster {
         return request.caller().equals(operator.name());
     }
 
+    /** Waits until the API server serves a kind. */
+    void awaitServed(String apiVersion, String kind) {
+        sim.eventually(
+                SERVED,
+                "served: \"" + kind + "\" of " + apiVersion
+                        + " (for another project's kind, call SimCluster.serve first)",
+                () -> serves(apiVersion, kind));
+    }
+
+    private boolean serves(String apiVersion, String kind) {
+        return server().served().stream()
+                .anyMatch(served ->
+                        served.apiVersion().equals(apiVersion) && served.kind().equals(kind));
+    }
+
     /** Creates a resource as the user, as soon as the API server serves its kind. */
     public <S> void create(Kind<S, ?> kind, String name, S spec) {
-        SimInternals.awaitServed(this, kind.apiVersion(), kind.kind());
+        awaitServed(kind.apiVersion(), kind.kind());
         create(Manifests.of(kind, name, spec));
     }
 

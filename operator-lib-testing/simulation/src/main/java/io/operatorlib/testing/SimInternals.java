@@ -9,7 +9,6 @@ import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.internal.Findings;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SimCallers;
-import java.time.Duration;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -21,51 +20,8 @@ import java.util.function.UnaryOperator;
  */
 @InternalApi
 public final class SimInternals {
-    /** How long a test waits until the API server serves the kind of an object. */
-    private static final Duration SERVED = Duration.ofMinutes(5);
 
     private SimInternals() {}
-
-    /** The effects of the operator by their steps. */
-    public static Journal journal(Sim sim) {
-        return sim.kernel.journal();
-    }
-
-    /** Like {@link Sim#note}, for the beginning of a fault. */
-    public static void noteFault(Sim sim, String what) {
-        sim.kernel.noteFault(what);
-    }
-
-    /** The failures of a report, which do not count as read by this. */
-    @SuppressWarnings("deprecation") // the data have the earlier name
-    public static Findings<? extends FaultReport.Failure> findings(FaultReport report) {
-        return ((HarmTable) report).findings();
-    }
-
-    /** Waits until the API server serves a kind. */
-    public static void awaitServed(SimCluster cluster, String apiVersion, String kind) {
-        cluster.sim.eventually(
-                SERVED,
-                "served: \"" + kind + "\" of " + apiVersion
-                        + " (for another project's kind, call SimCluster.serve first)",
-                () -> serves(cluster, apiVersion, kind));
-    }
-
-    /** Creates an object as the user, unless it has an unknown field. */
-    public static void createStrictly(SimCluster cluster, JsonObject manifest) {
-        cluster.createStrictly(manifest);
-    }
-
-    /** Lets {@link #createStrictly} accept unknown fields from now on. */
-    public static void dropUnknownFields(SimCluster cluster) {
-        cluster.dropsUnknownFields = true;
-    }
-
-    static boolean serves(SimCluster cluster, String apiVersion, String kind) {
-        return cluster.server().served().stream()
-                .anyMatch(served ->
-                        served.apiVersion().equals(apiVersion) && served.kind().equals(kind));
-    }
 
     /** Ends all invariants but those with these names. */
     public static void retainInvariants(Sim sim, Set<String> names) {
@@ -82,21 +38,6 @@ public final class SimInternals {
         cluster.watchFilter = filter;
     }
 
-    /** Reports the operator's reconciles from now on. */
-    public static void trace(SimCluster cluster, Tracing tracing) {
-        cluster.tracing = tracing;
-    }
-
-    /** Sets whether the writes of each {@link SimCluster#program} are refused. */
-    public static void refuseProgramWrites(SimCluster cluster, boolean refuse) {
-        cluster.programsReadOnly = refuse;
-    }
-
-    /** The user name of the operator's requests. */
-    public static String operatorName(SimCluster cluster) {
-        return cluster.operator.name();
-    }
-
     /** Whether {@link SimCluster#collectGarbage} has been called. */
     public static boolean collectsGarbage(SimCluster cluster) {
         return cluster.collects;
@@ -110,5 +51,61 @@ public final class SimInternals {
     /** Whether one of those has created the object. */
     public static boolean isByWorkloads(SimCluster cluster, String resource, ResourceKey key) {
         return cluster.byWorkloads.contains(resource + " " + key);
+    }
+
+    /**
+     * Those that any release may change.
+     *
+     * @hidden
+     */
+    @InternalApi(stable = false)
+    public static final class Unstable {
+        private Unstable() {}
+
+        /** The effects of the operator by their steps. */
+        public static Journal journal(Sim sim) {
+            return sim.kernel.journal();
+        }
+
+        /** Like {@link Sim#note}, for the beginning of a fault. */
+        public static void noteFault(Sim sim, String what) {
+            sim.kernel.noteFault(what);
+        }
+
+        /** The failures of a report, which do not count as read by this. */
+        @SuppressWarnings("deprecation") // the data have the earlier name
+        public static Findings<? extends FaultReport.Failure> findings(FaultReport report) {
+            return ((HarmTable) report).findings();
+        }
+
+        /** Waits until the API server serves a kind. */
+        public static void awaitServed(SimCluster cluster, String apiVersion, String kind) {
+            cluster.awaitServed(apiVersion, kind);
+        }
+
+        /** Creates an object as the user, unless it has an unknown field. */
+        public static void createStrictly(SimCluster cluster, JsonObject manifest) {
+            cluster.createStrictly(manifest);
+        }
+
+        /** Lets {@link #createStrictly} accept unknown fields from now on. */
+        public static void dropUnknownFields(SimCluster cluster) {
+            cluster.dropsUnknownFields = true;
+        }
+
+        /** Reports the operator's reconciles from now on. */
+        public static void trace(SimCluster cluster, Tracing tracing) {
+            cluster.tracing = tracing;
+        }
+
+        /** Sets whether the writes of each {@link SimCluster#program} are refused. */
+        public static void refuseProgramWrites(SimCluster cluster, boolean refuse) {
+            cluster.programsReadOnly = refuse;
+        }
+
+        /** The user name of the operator's requests. */
+        public static String operatorName(SimCluster cluster) {
+            return cluster.operator.name();
+        }
     }
 }

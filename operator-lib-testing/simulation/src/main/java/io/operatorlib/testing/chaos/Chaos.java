@@ -190,7 +190,7 @@ public final class Chaos {
     }
 
     private static FaultReport addLimits(ChaosScenario<?> scenario, FaultReport report) {
-        SimInternals.findings(report).setNotChecked(Check.notChecked(scenario));
+        SimInternals.Unstable.findings(report).setNotChecked(Check.notChecked(scenario));
         return report;
     }
 

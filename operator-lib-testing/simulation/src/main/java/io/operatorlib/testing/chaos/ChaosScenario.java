@@ -216,14 +216,14 @@ public final class ChaosScenario<W> {
 
     private static void create(SimCluster cluster, JsonObject object, boolean strict) {
         String kind = Json.text(object, "kind");
-        SimInternals.awaitServed(cluster, Json.text(object, "apiVersion"), kind);
+        SimInternals.Unstable.awaitServed(cluster, Json.text(object, "apiVersion"), kind);
         String namespace = "/api/v1/namespaces/" + Json.text(object, "metadata", "name");
         if (kind.equals("Namespace")
                 && !namespace.endsWith("/")
                 && cluster.get(namespace).isPresent()) {
             cluster.patch(namespace, object.toString()); // it was created for the operator's roles
         } else if (strict) {
-            SimInternals.createStrictly(cluster, object);
+            SimInternals.Unstable.createStrictly(cluster, object);
         } else {
             cluster.create(object);
         }

@@ -80,7 +80,8 @@ final class ScenarioRun<W> implements AutoCloseable {
                 if (before.size() == 1) {
                     rememberPasswords();
                 }
-                SimInternals.noteFault(sim, (fault(step).lasting() ? Timeline.BEGINS : Timeline.DOES) + step.name());
+                SimInternals.Unstable.noteFault(
+                        sim, (fault(step).lasting() ? Timeline.BEGINS : Timeline.DOES) + step.name());
                 ends.put(turn.step(), begin(sim, world, step, active));
                 if (fault(step).lasting()) {
                     active.add(step.name());

@@ -142,7 +142,7 @@ public final class InjectionRuns {
         var threads = new SimThreads();
         var failure = play(threads, Optional.empty(), sim -> {
             moments.add(of.apply(sim));
-            faultFreeJournal = SimInternals.journal(sim);
+            faultFreeJournal = SimInternals.Unstable.journal(sim);
         });
         if (failure.isPresent()) {
             var lines = new ArrayList<>(failure.get().lines().toList());
@@ -236,7 +236,7 @@ public final class InjectionRuns {
     }
 
     private String report(Sim sim, Optional<InjectionPoint> point, Throwable e) {
-        Journal journal = SimInternals.journal(sim);
+        Journal journal = SimInternals.Unstable.journal(sim);
         var lines = new ArrayList<String>();
         point.filter(one -> !(one instanceof BlindSpot))
                 .map(one -> journal.stepOf(one.number()))

@@ -29,7 +29,7 @@ final class ExternalLeaks {
         this.stage = stage;
         this.edits = edits;
         this.resources = stage.history.resources();
-        Journal journal = SimInternals.journal(stage.sim);
+        Journal journal = SimInternals.Unstable.journal(stage.sim);
         // a handler can call a fake without telling the simulation
         this.calls = journal.externalEffects().isEmpty() ? journal::actions : journal::externalEffects;
         this.before = calls.get();

@@ -206,7 +206,7 @@ public final class Stage {
 
     /** Waits until the operator has changed nothing for some time. It may still send requests that are refused. */
     void awaitRest(Duration time) {
-        Journal journal = SimInternals.journal(sim);
+        Journal journal = SimInternals.Unstable.journal(sim);
         int effects = journal.size();
         Duration begin = sim.elapsed();
         Duration end = begin.plus(scenario.convergence());

@@ -30,9 +30,6 @@ import org.slf4j.LoggerFactory;
 final class Passage {
     private static final Logger LOG = LoggerFactory.getLogger(Passage.class);
 
-    /** So soon it is noticed that a client has given up, or that what is held back may go on. */
-    static final Duration LOOK = Duration.ofMillis(50);
-
     /** A reply that is known to be no longer than that is sent as a whole; any other as it comes. */
     private static final int WHOLE_BYTES = 64 << 10;
 
@@ -167,7 +164,7 @@ final class Passage {
             }
             if (fault instanceof ApiFault.Partition) {
                 while (!rule.ended() && !exchange.clientGone()) {
-                    scheduler.sleep(LOOK);
+                    scheduler.sleep(PassedWatch.LOOK);
                 }
                 return false;
             }

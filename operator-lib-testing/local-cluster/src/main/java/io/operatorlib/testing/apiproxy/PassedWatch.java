@@ -21,6 +21,9 @@ import java.util.Optional;
  * or is the first that the client does not get any more.
  */
 final class PassedWatch {
+    /** So soon it is noticed that a client has given up, or that what is held back may go on. */
+    static final Duration LOOK = Duration.ofMillis(50);
+
     private static final String JSON = "application/json";
 
     /** Asking a TLS socket whether its client has gone is the main cost of an idle watch. */
@@ -74,7 +77,7 @@ final class PassedWatch {
             ApiWatch.Next next = new ApiWatch.Idle();
             while (true) {
                 if (next instanceof ApiWatch.Idle) {
-                    next = watch.next(Passage.LOOK);
+                    next = watch.next(LOOK);
                 }
                 Say say = say(call, met);
                 if (say instanceof Say.Break) {
@@ -97,7 +100,7 @@ final class PassedWatch {
                 } else if (++looks % LOOKS_PER_CLIENT_CHECK == 0 && out.gone()) {
                     return 0;
                 } else if (say instanceof Say.Hold) {
-                    scheduler.sleep(Passage.LOOK);
+                    scheduler.sleep(LOOK);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.ShellWords;
 import io.operatorlib.testing.internal.Unshare;
 import io.operatorlib.testing.internal.process.Program;
 import java.io.IOException;
@@ -72,8 +73,8 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
      */
     static String hostnameCommand(String name) {
         return Unshare.findProgram("hostname")
-                .map(program -> program + " " + SetupScript.quoted(name))
-                .orElse("echo " + SetupScript.quoted(name) + " > /proc/sys/kernel/hostname");
+                .map(program -> program + " " + ShellWords.quote(name))
+                .orElse("echo " + ShellWords.quote(name) + " > /proc/sys/kernel/hostname");
     }
 
     static Path tool(String name) {
@@ -109,7 +110,7 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
 
     /** A command at a terminal of its own, which {@code script} makes. */
     List<String> atATerminal(List<String> command) {
-        String line = command.stream().map(SetupScript::quoted).collect(Collectors.joining(" "));
+        String line = command.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
         return endWithParent(List.of(tool("script").toString(), "--quiet", "--return", "--command", line, "/dev/null"));
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.Exit;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -126,5 +127,17 @@ final class LogStream extends InputStream {
     @Override
     public void close() throws IOException {
         file.close();
+    }
+
+    /** As much of a log's end as a pod's status shows; empty where it cannot be read. */
+    static String readEnd(ContainerLog log) {
+        var end = new Query(false, false, Optional.of((long) Exit.LAST_LINES), Optional.empty(), Optional.empty());
+        try (var lines = new LogStream(log, end)) {
+            byte[] bytes = lines.readAllBytes();
+            int from = Math.max(0, bytes.length - Exit.LAST_BYTES);
+            return new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

@@ -246,8 +246,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         String message = terminationMessage(started);
         Folders.delete(started.sandbox());
         processes.remove(container.id());
-        String lastWords =
-                code == 0 || !message.isEmpty() ? message : started.log().lastWords();
+        String lastWords = code == 0 || !message.isEmpty() ? message : LogStream.readEnd(started.log());
         listener.exited(container.id(), new Exit(code, Instant.now(), lastWords));
     }
 

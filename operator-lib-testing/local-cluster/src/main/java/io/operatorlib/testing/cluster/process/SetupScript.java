@@ -1,6 +1,9 @@
 package io.operatorlib.testing.cluster.process;
 
+import static io.operatorlib.testing.internal.ShellWords.quote;
+
 import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.internal.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +84,7 @@ record SetupScript(
     }
 
     private void skeleton(List<String> lines) {
-        lines.add("R=" + quoted(sandbox.resolve("root").toString()));
+        lines.add("R=" + quote(sandbox.resolve("root").toString()));
         lines.add("mkdir -p \"$R\"; mount -t tmpfs -o mode=755,size=" + ROOT_SIZE + " tmpfs \"$R\"; cd \"$R\"");
         lines.add("mkdir -p usr etc proc dev/shm tmp run var/tmp var/lib opt root home mnt .host/etc .host/names .old");
         lines.add("chmod 1777 tmp var/tmp; mount -t tmpfs -o mode=1777,size=" + SHARED_MEMORY + " tmpfs dev/shm");
@@ -99,10 +102,10 @@ record SetupScript(
     }
 
     private void etc(List<String> lines) {
-        lines.add("ro /etc .host/etc; ro " + quoted(names.toString()) + " .host/names");
+        lines.add("ro /etc .host/etc; ro " + quote(names.toString()) + " .host/names");
         lines.add("set --; for f in .host/etc/*; do set -- \"$@\" \"/$f\"; done; ln -s \"$@\" etc/");
         lines.add("rm -f etc/hosts etc/hostname etc/resolv.conf etc/nsswitch.conf etc/mtab");
-        lines.add("ln -s /.host/names/hosts etc/hosts; echo " + quoted(hostname) + " > etc/hostname");
+        lines.add("ln -s /.host/names/hosts etc/hosts; echo " + quote(hostname) + " > etc/hostname");
         lines.add("printf 'nameserver " + NO_SERVER + "\\noptions timeout:1 attempts:1\\n' > etc/resolv.conf");
         lines.add("printf 'passwd: files\\ngroup: files\\nhosts: files dns\\n' > etc/nsswitch.conf");
     }
@@ -114,18 +117,18 @@ record SetupScript(
             }
         }
         lines.add("ln -s /proc/self/fd dev/fd; ln -s fd/0 dev/stdin; ln -s fd/1 dev/stdout; ln -s fd/2 dev/stderr");
-        String log = quoted(terminationLog(sandbox).toString());
+        String log = quote(terminationLog(sandbox).toString());
         lines.add(": > " + log + "; chmod 666 " + log + "; : > " + TERMINATION_LOG + "; mount --bind " + log + " "
                 + TERMINATION_LOG);
     }
 
     private static void bind(List<String> lines, Bind bind) {
-        String source = quoted(bind.source().toString());
-        String target = quoted(bind.target().replaceFirst("^/+", ""));
-        String parent = quoted("./" + Path.of(bind.target()).getParent());
+        String source = quote(bind.source().toString());
+        String target = quote(bind.target().replaceFirst("^/+", ""));
+        String parent = quote("./" + Path.of(bind.target()).getParent());
         if (bind.target().startsWith("/etc/")) {
             // what is there is a link into the machine's own folder, or holds another mount
-            String first = quoted("etc/" + bind.target().split("/", -1)[2]);
+            String first = quote("etc/" + bind.target().split("/", -1)[2]);
             lines.add("[ ! -L " + first + " ] || rm " + first);
         }
         lines.add(
@@ -136,27 +139,23 @@ record SetupScript(
     }
 
     private void become(List<String> lines) {
-        lines.add(": > " + quoted(begun(sandbox).toString()));
+        lines.add(": > " + quote(begun(sandbox).toString()));
         lines.add("pivot_root . .old; umount -l /.old; rmdir /.old");
         if (container.readOnlyRoot()) {
             lines.add("mount -o remount,ro / 2>/dev/null || true");
         }
         String folder = container.workingDir().isEmpty() ? "/" : container.workingDir();
-        lines.add((container.readOnlyRoot() ? "" : "mkdir -p " + quoted(folder) + "; ") + "cd " + quoted(folder));
+        lines.add((container.readOnlyRoot() ? "" : "mkdir -p " + quote(folder) + "; ") + "cd " + quote(folder));
         lines.add(
                 container.environment().containsKey("PATH")
-                        ? "PATH=" + quoted(container.environment().get("PATH"))
+                        ? "PATH=" + quote(container.environment().get("PATH"))
                         : "unset PATH");
         var user = container.user();
         lines.add("exec "
                 + isolation.as(user.uid(), user.gid()).stream()
-                        .map(SetupScript::quoted)
+                        .map(ShellWords::quote)
                         .collect(Collectors.joining(" "))
                 + " "
-                + container.command().stream().map(SetupScript::quoted).collect(Collectors.joining(" ")));
-    }
-
-    static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+                + container.command().stream().map(ShellWords::quote).collect(Collectors.joining(" ")));
     }
 }

@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 
 /** A field with another value than without faults. Values are JSON or a placeholder, and empty for an absent field. */
 public record Difference(Field field, String expected, String actual) {
+    /** Stands for an owner's pods in ignored fields and in known findings. */
+    static final String PODS = "pods";
+
     static final String REPLACED = "<replaced>";
     static final String CHANGING = "<changing>";
     static final String RANDOM = "<random>";
@@ -59,7 +62,7 @@ public record Difference(Field field, String expected, String actual) {
         if (path.isEmpty() || actual.equals(REPLACED)) {
             return Rank.OBJECT;
         }
-        if (path.equals(Restarts.PATH)) {
+        if (path.equals(PODS)) {
             return Rank.LIFECYCLE;
         }
         if (field.isMessage()) {
@@ -92,7 +95,7 @@ public record Difference(Field field, String expected, String actual) {
         if (actual.equals(UNCHANGED)) {
             return field + " did not change in this step, but should";
         }
-        if (field.path().equals(Restarts.PATH) && actual.endsWith(KEPT)) {
+        if (field.path().equals(PODS) && actual.endsWith(KEPT)) {
             return field + " were not restarted in this step (" + actual + ", but " + expected + " without faults)";
         }
         if (actual.equals(CHANGED)) {

@@ -18,8 +18,6 @@ import java.util.Set;
  * <p><b>Limits.</b> Only the pods that existed at the start of the step are followed.
  */
 public final class Restarts {
-    /** Stands for an owner's pods in ignored fields and in known findings. */
-    static final String PATH = "pods";
 
     /** All pods of the cluster at the start and at the end of a step. */
     public record Pods(List<JsonObject> before, List<JsonObject> after) {
@@ -49,7 +47,8 @@ public final class Restarts {
             List<Count> usual = usual(owner);
             int mostKept = usual.stream().mapToInt(Count::kept).max().orElseThrow();
             if (usual.stream().allMatch(Count::isRestart) && actual.kept() > mostKept) {
-                lost.add(new Difference(new Field(owner, PATH), describe(mostKept), describe(actual.kept())));
+                lost.add(
+                        new Difference(new Field(owner, Difference.PODS), describe(mostKept), describe(actual.kept())));
             }
         });
         return lost;
@@ -61,7 +60,7 @@ public final class Restarts {
                 .flatMap(run -> run.keySet().stream())
                 .filter(owner ->
                         usual(owner).stream().map(Count::isRestart).distinct().count() > 1)
-                .map(owner -> new Field(owner, PATH))
+                .map(owner -> new Field(owner, Difference.PODS))
                 .toList();
     }
 
@@ -109,7 +108,7 @@ public final class Restarts {
                 && Json.text(pod, "metadata", "deletionTimestamp").isEmpty()
                 && !Json.text(pod, "status", "phase").matches("Succeeded|Failed")
                 && ignored.stream()
-                        .noneMatch(ignore -> ignore.covers(owner.kind(), owner.name(), PATH)
+                        .noneMatch(ignore -> ignore.covers(owner.kind(), owner.name(), Difference.PODS)
                                 || ignore.covers("Pod", Json.key(pod).name(), ""));
     }
 

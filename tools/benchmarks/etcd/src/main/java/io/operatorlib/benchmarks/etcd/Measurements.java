@@ -1,5 +1,8 @@
 package io.operatorlib.benchmarks.etcd;
 
+import static io.operatorlib.benchmarks.etcd.Timing.since;
+import static io.operatorlib.benchmarks.etcd.Timing.until;
+
 import io.operatorlib.KubeApis;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
@@ -7,7 +10,6 @@ import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -24,8 +25,6 @@ import picocli.CommandLine.Parameters;
  * prints the results.
  */
 public final class Measurements {
-    private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
-    private static final Duration POLL = Duration.ofMillis(20);
 
     /** etcd changes its members only after its peers were connected for five seconds. */
     private static final Duration PEERS_CONNECTED = Duration.ofSeconds(6);
@@ -189,7 +188,7 @@ public final class Measurements {
         }
         Thread.sleep(WARM_UP.toMillis());
         long writes = writes();
-        var process = operator().orElseThrow();
+        var process = OperatorCrashes.findOperator().orElseThrow();
         var cpu = process.info().totalCpuDuration().orElse(Duration.ZERO);
         Thread.sleep(STEADY.toMillis());
         var used = process.info().totalCpuDuration().orElse(Duration.ZERO).minus(cpu);
@@ -213,39 +212,6 @@ public final class Measurements {
                         && request.mutating()
                         && !request.resource().equals("leases"))
                 .count();
-    }
-
-    /** The operator's process. */
-    static Optional<ProcessHandle> operator() {
-        return ProcessHandle.current()
-                .descendants()
-                .filter(Measurements::isOperator)
-                .findFirst();
-    }
-
-    private static boolean isOperator(ProcessHandle process) {
-        try {
-            // ProcessHandle reports no arguments of a command line that is longer than 4 KB
-            String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-            List<String> words = List.of(line.split("\0", -1));
-            return words.get(0).endsWith("/java") && words.contains(LocalPrograms.OPERATOR);
-        } catch (IOException ended) {
-            return false;
-        }
-    }
-
-    static void until(String what, Teller.Goal goal) throws Exception {
-        long begin = System.nanoTime();
-        while (!goal.reached()) {
-            if (since(begin).compareTo(STEP_LIMIT) > 0) {
-                throw new IllegalStateException("not within " + STEP_LIMIT + ": " + what);
-            }
-            Thread.sleep(POLL.toMillis());
-        }
-    }
-
-    static Duration since(long begin) {
-        return Duration.ofNanos(System.nanoTime() - begin);
     }
 
     /** The times of the operator, and those by hand. */

@@ -1,10 +1,15 @@
 package io.operatorlib.benchmarks.etcd;
 
 import io.operatorlib.quickstart.EtcdAdmin;
+import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberList;
 import io.operatorlib.testing.story.Teller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -67,16 +72,16 @@ final class OperatorCrashes {
     }
 
     private void survive(int number, Chapter chapter) throws Exception {
-        Measurements.until("the operator is ready", admin::operatorReady);
+        Timing.until("the operator is ready", admin::operatorReady);
         var before = admin.members(name).stream().map(EtcdAdmin.Member::id).collect(Collectors.toSet());
         chapter.begin().run();
         int moment = random.nextInt(chapter.millis());
         Thread.sleep(moment);
-        var victim = Measurements.operator().orElseThrow();
+        var victim = findOperator().orElseThrow();
         victim.destroyForcibly();
         long begin = System.nanoTime();
         boolean replaced = chapter.title().equals("replace");
-        Measurements.until(
+        Timing.until(
                 chapter.title() + " " + name,
                 () -> back(victim)
                         && (chapter.size() == 0 ? gone() : converged(chapter.size()) && (!replaced || lost(before))));
@@ -88,12 +93,12 @@ final class OperatorCrashes {
                 name,
                 persistent ? " on volumes" : "",
                 moment,
-                Teller.seconds(Measurements.since(begin)));
+                Teller.seconds(Timing.since(begin)));
     }
 
     private boolean back(ProcessHandle killed) {
         return admin.operatorReady()
-                && Measurements.operator().filter(now -> !now.equals(killed)).isPresent();
+                && findOperator().filter(now -> !now.equals(killed)).isPresent();
     }
 
     private boolean gone() {
@@ -126,5 +131,24 @@ final class OperatorCrashes {
 
     private String random(List<EtcdAdmin.Member> members) {
         return members.get(random.nextInt(members.size())).name();
+    }
+
+    /** The operator's process. */
+    static Optional<ProcessHandle> findOperator() {
+        return ProcessHandle.current()
+                .descendants()
+                .filter(OperatorCrashes::isOperator)
+                .findFirst();
+    }
+
+    private static boolean isOperator(ProcessHandle process) {
+        try {
+            // ProcessHandle reports no arguments of a command line that is longer than 4 KB
+            String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
+            List<String> words = List.of(line.split("\0", -1));
+            return words.get(0).endsWith("/java") && words.contains(LocalPrograms.OPERATOR);
+        } catch (IOException ended) {
+            return false;
+        }
     }
 }

@@ -115,7 +115,7 @@ final class SecuredByHand implements SecuredCluster {
         long cluster =
                 MemberIds.cluster(NUMBERS.stream().map(ManualCluster::idOf).toList());
         var leader = new AtomicLong();
-        Measurements.until("all members by hand serve", () -> {
+        Timing.until("all members by hand serve", () -> {
             try {
                 var seen = client().observe(
                                 cluster, NUMBERS.stream().map(this::endpoint).toList());

@@ -79,7 +79,7 @@ final class SecuredByOperator implements SecuredCluster {
 
     /** Follows the addresses of the pods until the cluster is at rest, a condition has this reason, and those runs have ended. */
     private void await(String reason, List<String> ended) throws Exception {
-        Measurements.until(name + " has " + reason, () -> {
+        Timing.until(name + " has " + reason, () -> {
             var pods = admin.pods(name);
             for (var pod : pods) {
                 MemberAccess.DIRECT

@@ -73,7 +73,7 @@ final class TlsMeasurement {
                 String name = "tls-" + etcd.getKey().replace('.', '-') + "-" + round;
                 operator.add(new Run(new SecuredByOperator(admin, name, etcd.getKey()), name).all(Map.of()));
                 admin.delete(name);
-                Measurements.until("nothing of " + name, () -> admin.remainingObjects(name) == 0);
+                Timing.until("nothing of " + name, () -> admin.remainingObjects(name) == 0);
                 byHand.add(byHand(etcd.getValue(), "by-hand", operator.get(round)));
             }
             for (var change : Change.values()) {
@@ -152,10 +152,9 @@ final class TlsMeasurement {
                     var compared = other.get(change);
                     if (compared != null && (change == Change.LEAF_RENEWAL || change == Change.AUTHENTICATION_ON)) {
                         Thread.sleep(Math.max(
-                                0,
-                                compared.time().minus(Measurements.since(begin)).toMillis()));
+                                0, compared.time().minus(Timing.since(begin)).toMillis()));
                     }
-                    var time = Measurements.since(begin);
+                    var time = Timing.since(begin);
                     long lost = writer.stopAndCountLost();
                     var gap = writer.longestGap();
                     results.put(change, new Result(time, writer.acknowledged(), lost, gap));
@@ -168,7 +167,7 @@ final class TlsMeasurement {
 
         private static void writes(LoadWriter writer) throws Exception {
             long goal = writer.acknowledged() + WRITES;
-            Measurements.until(WRITES + " writes", () -> writer.acknowledged() >= goal);
+            Timing.until(WRITES + " writes", () -> writer.acknowledged() >= goal);
         }
 
         private void make(Change change, LoadWriter writer) throws Exception {
@@ -206,7 +205,7 @@ final class TlsMeasurement {
             leaf = issue(authority, name);
             cluster.store(leaf, authorities);
             for (String member : cluster.members()) {
-                Measurements.until(member + " shows its new certificate", () -> showsLeaf(member, authorities));
+                Timing.until(member + " shows its new certificate", () -> showsLeaf(member, authorities));
             }
             load(authorities);
         }

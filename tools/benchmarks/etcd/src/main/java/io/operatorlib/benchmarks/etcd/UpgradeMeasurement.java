@@ -80,25 +80,24 @@ final class UpgradeMeasurement {
     private Result byOperator(String name) throws Exception {
         var upgrade = new Upgrade(admin, name, List.copyOf(etcds.keySet()));
         admin.apply(EtcdAdmin.cluster(name, 3, etcds.firstKey()));
-        Measurements.until("three voters of " + name, () -> admin.healthy(name, 3));
+        Timing.until("three voters of " + name, () -> admin.healthy(name, 3));
         // the pods keep their addresses, because only their images change
         var result = measure(admin.endpoints(name), () -> {
             upgrade.begin();
-            Measurements.until("all members of " + name + " run " + etcds.lastKey(), upgrade::isComplete);
+            Timing.until("all members of " + name + " run " + etcds.lastKey(), upgrade::isComplete);
         });
         admin.delete(name);
-        Measurements.until(
-                "nothing of " + name, () -> admin.cluster(name).isEmpty() && admin.remainingObjects(name) == 0);
+        Timing.until("nothing of " + name, () -> admin.cluster(name).isEmpty() && admin.remainingObjects(name) == 0);
         return result;
     }
 
     private static Result measure(List<String> endpoints, Upgrading upgrade) throws Exception {
         try (var writer = LoadWriter.start("upgrade/", () -> endpoints)) {
-            Measurements.until(WRITES + " writes", () -> writer.acknowledged() >= WRITES);
+            Timing.until(WRITES + " writes", () -> writer.acknowledged() >= WRITES);
             writer.forgetGaps();
             long begin = System.nanoTime();
             upgrade.run();
-            var time = Measurements.since(begin);
+            var time = Timing.since(begin);
             var gap = writer.longestGap();
             long lost = writer.stopAndCountLost();
             return new Result(time, writer.acknowledged(), lost, gap);

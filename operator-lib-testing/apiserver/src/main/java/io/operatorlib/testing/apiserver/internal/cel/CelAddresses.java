@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver.internal.cel;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
+import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;
 import io.operatorlib.testing.apiserver.internal.schema.Formats;
 import io.operatorlib.testing.apiserver.internal.schema.Go;
@@ -19,7 +20,9 @@ import java.util.TreeMap;
 final class CelAddresses {
     private CelAddresses() {}
 
-    static void declare(CelFunctions library, CelType ip, CelType url) {
+    static void declare(CelFunctions library) {
+        CelType ip = OpaqueType.create("net.IP");
+        CelType url = OpaqueType.create("kubernetes.URL");
         library.global("isIP", "is_ip", SimpleType.BOOL, a -> isIp((String) a[0]), SimpleType.STRING);
         library.global("isCIDR", "is_cidr", SimpleType.BOOL, a -> Formats.isCidr((String) a[0]), SimpleType.STRING);
         library.global("ip", "string_to_ip", ip, a -> ip((String) a[0]), SimpleType.STRING);

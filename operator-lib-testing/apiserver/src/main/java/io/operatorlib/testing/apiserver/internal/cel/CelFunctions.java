@@ -27,17 +27,14 @@ final class CelFunctions {
     private static final CelType T = TypeParamType.create("T");
     private static final CelType LIST = ListType.create(T);
     private static final CelType QUANTITY = OpaqueType.create("kubernetes.Quantity");
-    private static final CelType URL = OpaqueType.create("kubernetes.URL");
-    private static final CelType IP = OpaqueType.create("net.IP");
 
     final Map<String, List<CelOverloadDecl>> declarations = new LinkedHashMap<>();
     final List<CelFunctionBinding> bindings = new ArrayList<>();
 
-    void all() {
+    void declareBasics() {
         lists();
         expressions();
         quantities();
-        CelAddresses.declare(this, IP, URL);
     }
 
     private void lists() {

@@ -33,7 +33,8 @@ final class CelLibrary implements CelCompilerLibrary, CelRuntimeLibrary {
 
     static CelLibrary create() {
         var functions = new CelFunctions();
-        functions.all();
+        functions.declareBasics();
+        CelAddresses.declare(functions);
         return new CelLibrary(functions);
     }
 

@@ -5,6 +5,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.Exit;
 import io.operatorlib.testing.cluster.kubelet.internal.ContainerSlot.State;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -56,7 +57,7 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
             }
             json.add("waiting", detail);
         } else if (state instanceof State.Running running) {
-            detail.addProperty("startedAt", PodStatus.time(running.startedAt()));
+            detail.addProperty("startedAt", formatTime(running.startedAt()));
             json.add("running", detail);
         } else if (state instanceof State.Ended ended) {
             detail.addProperty("exitCode", ended.exit().code());
@@ -65,8 +66,8 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
             if ((leftResult || fallsBackToLogs()) && !ended.exit().lastWords().isEmpty()) {
                 detail.addProperty("message", ended.exit().lastWords());
             }
-            detail.addProperty("startedAt", PodStatus.time(ended.startedAt()));
-            detail.addProperty("finishedAt", PodStatus.time(ended.exit().at()));
+            detail.addProperty("startedAt", formatTime(ended.startedAt()));
+            detail.addProperty("finishedAt", formatTime(ended.exit().at()));
             detail.addProperty("containerID", SCHEME + ended.id());
             json.add("terminated", detail);
         }
@@ -113,5 +114,9 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
 
     private static Instant instant(String text) {
         return text.isEmpty() ? Instant.EPOCH : Instant.parse(text);
+    }
+
+    static String formatTime(Instant at) {
+        return at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

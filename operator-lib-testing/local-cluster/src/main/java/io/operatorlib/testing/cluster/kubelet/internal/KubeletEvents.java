@@ -50,7 +50,7 @@ public final class KubeletEvents {
         var source = new JsonObject();
         source.addProperty("component", component);
         source.addProperty("host", settings.node());
-        String now = PodStatus.time(scheduler.now());
+        String now = ContainerStatus.formatTime(scheduler.now());
         var event = new JsonObject();
         event.addProperty("apiVersion", "v1");
         event.addProperty("kind", "Event");

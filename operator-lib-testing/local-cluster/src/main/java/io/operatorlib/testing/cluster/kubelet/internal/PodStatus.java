@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +46,7 @@ public record PodStatus(
             status.addProperty("podIP", address);
             status.add("podIPs", addresses(address));
         }
-        status.addProperty("startTime", time(startedAt));
+        status.addProperty("startTime", ContainerStatus.formatTime(startedAt));
         status.addProperty("qosClass", qosClass());
         status.add("conditions", conditions(phase));
         statuses(true).ifPresent(list -> status.add("initContainerStatuses", list));
@@ -78,7 +77,7 @@ public record PodStatus(
         var condition = new JsonObject();
         condition.addProperty("type", "PodScheduled");
         condition.addProperty("status", "False");
-        condition.addProperty("lastTransitionTime", time(now));
+        condition.addProperty("lastTransitionTime", ContainerStatus.formatTime(now));
         condition.addProperty("reason", reason);
         condition.addProperty("message", message);
         var conditions = new JsonArray();
@@ -87,10 +86,6 @@ public record PodStatus(
         status.addProperty("phase", "Pending");
         status.add("conditions", conditions);
         return status;
-    }
-
-    static String time(Instant at) {
-        return at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     private List<ContainerSlot> mains() {
@@ -166,7 +161,7 @@ public record PodStatus(
                 .filter(before -> Json.text(before, "status").equals(status))
                 .map(before -> Json.text(before, "lastTransitionTime"))
                 .filter(time -> !time.isEmpty())
-                .orElseGet(() -> time(now));
+                .orElseGet(() -> ContainerStatus.formatTime(now));
         var condition = new JsonObject();
         condition.addProperty("type", type);
         condition.addProperty("status", status);

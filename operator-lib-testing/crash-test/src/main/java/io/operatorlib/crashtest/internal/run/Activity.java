@@ -10,14 +10,14 @@ import java.util.Locale;
  *
  * @param writes those that the API server accepted
  * @param acceptsStaleLists whether the operator listed with {@code resourceVersion=0}
- * @param unsupported the requests that the test cluster cannot answer, each with its status
- * @param refused the other writes and commands that failed and never succeeded, each with its status
+ * @param unsupported the requests that the test cluster cannot answer
+ * @param refused the other writes and commands that failed and never succeeded
  */
 public record Activity(
         List<Write> writes,
         boolean acceptsStaleLists,
-        List<String> unsupported,
-        List<String> refused,
+        List<FailedRequest> unsupported,
+        List<FailedRequest> refused,
         List<Event> timeline,
         String log) {
 
@@ -36,9 +36,9 @@ public record Activity(
     }
 
     /** The refused requests that did not pass validation. */
-    public List<String> invalid() {
+    public List<FailedRequest> invalid() {
         return refused.stream()
-                .filter(request -> request.endsWith(FailedRequests.describe(422)))
+                .filter(request -> request.status() == FailedRequest.INVALID)
                 .toList();
     }
 

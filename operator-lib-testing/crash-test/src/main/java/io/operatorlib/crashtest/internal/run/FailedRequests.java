@@ -36,22 +36,18 @@ final class FailedRequests {
         }
     }
 
-    List<String> unsupported() {
-        return describe(unsupported, Set.of());
+    List<FailedRequest> unsupported() {
+        return list(unsupported, Set.of());
     }
 
-    List<String> refused() {
-        return describe(refused, succeeded);
+    List<FailedRequest> refused() {
+        return list(refused, succeeded);
     }
 
-    static String describe(int status) {
-        return " (status " + status + ")";
-    }
-
-    private static List<String> describe(Map<String, Integer> statuses, Set<String> except) {
+    private static List<FailedRequest> list(Map<String, Integer> statuses, Set<String> except) {
         return statuses.entrySet().stream()
                 .filter(entry -> !except.contains(entry.getKey()))
-                .map(entry -> entry.getKey() + describe(entry.getValue()))
+                .map(entry -> new FailedRequest(entry.getKey(), "", entry.getValue()))
                 .toList();
     }
 }

@@ -52,7 +52,7 @@ public final class UpgradeRun {
             @Nullable RunResult today,
             boolean reacted,
             List<Disruption> disruptions,
-            List<String> invalid,
+            List<FailedRequest> invalid,
             Map<String, Long> compared,
             SecretValues secrets,
             String obstacle,

@@ -1,5 +1,6 @@
 package io.operatorlib.crashtest.internal.upgrade;
 
+import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.Logs;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.UpgradeRun;
@@ -83,14 +84,14 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
 
     /** Includes writes that have become invalid, such as that of an immutable field. A refused CRD is a disruption. */
     private static List<Failure> findMisbehavior(UpgradeRun.Result run, RunResult today) {
-        Stream<String> ofWholeKinds = today.activity().invalid().stream()
+        Stream<FailedRequest> ofWholeKinds = today.activity().invalid().stream()
                 .filter(request -> !run.earlier().activity().invalid().contains(request))
                 .filter(request -> run.invalid().stream()
-                        .noneMatch(update -> update.startsWith(request.substring(0, request.indexOf('(')))));
+                        .noneMatch(update -> update.operation().equals(request.operation())));
         return Stream.concat(
                         today.symptoms().stream().map(symptom -> new Failure(symptom.key(), symptom.text())),
                         Stream.concat(run.invalid().stream(), ofWholeKinds)
-                                .filter(request -> !request.contains(" customresourcedefinitions."))
+                                .filter(request -> !request.concernsCrds())
                                 .map(request -> new Failure(
                                         "refused: " + request, "the operator's request is always refused: " + request)))
                 .toList();

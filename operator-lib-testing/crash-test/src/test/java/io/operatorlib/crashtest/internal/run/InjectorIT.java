@@ -115,8 +115,12 @@ class InjectorIT {
                 .close();
         api.send(ApiRequest.of(Method.GET, MAPS + "/absent")).close();
         stored(); // on the same connection, so the others have been recorded
-        assertThat(traffic.activity("").unsupported()).containsExactly("list pods.metrics.k8s.io (status 404)");
-        assertThat(traffic.activity("").refused()).containsExactly("create configmaps (status 422)");
+        assertThat(traffic.activity("").unsupported())
+                .map(FailedRequest::toString)
+                .containsExactly("list pods.metrics.k8s.io (status 404)");
+        assertThat(traffic.activity("").refused())
+                .map(FailedRequest::toString)
+                .containsExactly("create configmaps (status 422)");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.crashtest.internal.report.Report;
 import io.operatorlib.crashtest.internal.run.Activity;
+import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunPlan;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;
@@ -104,7 +105,7 @@ class SearchTest {
                         writes,
                         false,
                         List.of(),
-                        phase.equals("refused") ? List.of("create pods (status 422)") : List.of(),
+                        phase.equals("refused") ? List.of(new FailedRequest("create pods", "", 422)) : List.of(),
                         List.of(new Activity.Event(0, Duration.ZERO, phase, "")),
                         phase));
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.crashtest.internal.run.Activity;
+import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.run.UpgradeRun;
@@ -28,7 +29,7 @@ import testsupport.Checkout;
 
 /** Settings, and verdicts on scripted runs. */
 class UpgradeTest {
-    private List<String> refused = List.of();
+    private List<FailedRequest> refused = List.of();
 
     /** @param patch a merge patch for valid settings */
     private static Upgrade read(String patch) {
@@ -94,7 +95,7 @@ class UpgradeTest {
         }
     }
 
-    private static RunResult run(int stepOfWrite, List<String> refused, Symptom... symptoms) {
+    private static RunResult run(int stepOfWrite, List<FailedRequest> refused, Symptom... symptoms) {
         var activity = new Activity(
                 List.of(new Write(stepOfWrite, "patch", "gadgets", "a")), false, List.of(), refused, List.of(), "");
         return new RunResult(
@@ -140,7 +141,8 @@ class UpgradeTest {
 
     @Test
     void aWriteThatHasBecomeInvalidFails() {
-        refused = List.of("patch deployments.apps (status 422)", "create pods/exec (status 404)");
+        refused = List.of(
+                new FailedRequest("patch deployments.apps", "", 422), new FailedRequest("create pods/exec", "", 404));
         assertThat(judge("{ignore: [Secret]}", 1).failures())
                 .extracting(UpgradeResults.Failure::key)
                 .containsExactly("refused: patch deployments.apps (status 422)");

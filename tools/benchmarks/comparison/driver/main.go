@@ -40,6 +40,7 @@ var (
 	operatorsOption = options.String("operators", strings.Join(contenderNames(), ","), "the operators")
 	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also cold and unrelated")
 	rounds          = options.Int("rounds", 30, "the measured batches of each operator; at least 2")
+	forks           = options.Int("forks", 1, "how often each scenario runs with new processes")
 	warmUp          = options.Int("warm-up", 20, "the batches before those")
 	resources       = options.Int("resources", 0, "the resources of each operator, at least 25; the default depends on the scenario")
 	jvmOptions      = options.String("jvm-options", "", "more JVM options for operator-lib, but not for its copy; separated by spaces")
@@ -72,8 +73,8 @@ func parse(arguments []string) (chosen []scenario) {
 	if options.NArg() > 0 {
 		refuse("%q is no option: see --help", options.Arg(0))
 	}
-	if *rounds < 2 || *warmUp < 0 || *resources != 0 && *resources < batch {
-		refuse("--rounds must be at least 2, --warm-up at least 0, and --resources at least %d", batch)
+	if *rounds < 2 || *forks < 1 || *warmUp < 0 || *resources != 0 && *resources < batch {
+		refuse("--rounds must be at least 2, --forks at least 1, --warm-up at least 0, and --resources at least %d", batch)
 	}
 	requireKnown("operator", *operatorsOption, contenderNames())
 	var names []string
@@ -101,7 +102,9 @@ func measure(chosen []scenario) {
 	loadKubeconfig()
 	for _, s := range chosen {
 		fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(began).Seconds(), s.name)
-		s.run()
+		for fork := range *forks {
+			s.run(fork)
+		}
 		samples, err := json.Marshal(results)
 		check(err)
 		check(os.WriteFile(filepath.Join(logs, "samples.json"), samples, 0o644))

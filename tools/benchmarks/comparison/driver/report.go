@@ -140,7 +140,7 @@ func (r report) checkControl() (verdict string, agree bool) {
 		}
 	}
 	if differing != "" {
-		return fmt.Sprintf("The two copies of %s differ by more than %.0f%%. Repeat these on an idle machine, or with more --rounds:%s",
+		return fmt.Sprintf("The two copies of %s differ by more than %.0f%%. Repeat these on an idle machine, or with more --rounds or --forks:%s",
 			subject, tolerance*100, differing), false
 	}
 	return verdict, true

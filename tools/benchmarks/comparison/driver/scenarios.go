@@ -47,13 +47,15 @@ func (s scenario) contenders() []contender {
 	})
 }
 
-func (s scenario) run() {
+// run plays the scenario with new processes. Two processes of one program can differ for life, which more rounds do not even out.
+func (s scenario) run(fork int) {
 	var operators []*operator
 	for _, c := range s.contenders() {
 		operators = append(operators, &operator{
-			contender: c, namespace: newNamespace(s.name + "-" + c.name), children: s.children, kubeconfig: kubeconf})
+			contender: c, namespace: newNamespace(fmt.Sprint(s.name, "-", c.name, "-", fork)), children: s.children, kubeconfig: kubeconf})
 	}
-	s.play(operators, cmp.Or(*resources, s.resources))
+	first := fork % len(operators) // each gets its turn to start first
+	s.play(slices.Concat(operators[first:], operators[:first]), cmp.Or(*resources, s.resources))
 	parallel(len(operators), func(i int) { operators[i].stop() })
 	verify(operators)
 }

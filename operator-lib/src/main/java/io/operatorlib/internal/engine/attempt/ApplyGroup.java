@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -112,7 +113,7 @@ public record ApplyGroup(List<Step.Apply> applies) implements ExternalAction {
         for (List<Step.Apply> group : Lists.partition(applies, LARGEST)) {
             arranged.addAll(group);
             if (group.size() > 1) {
-                arranged.add(new Step.Perform(new ApplyGroup(group)));
+                arranged.addAll(Plan.withoutStatus().run(new ApplyGroup(group)).steps());
             }
         }
         // these may also write to the resource, which only one thread does

@@ -42,6 +42,9 @@ final class Trial {
     private static final Duration SIMULATED_LOOK = Duration.ofSeconds(1);
     private static final Duration REAL_LOOK = Duration.ofMillis(250);
 
+    /** Longer than the programs' longest delay before a retry. */
+    private static final Duration RETRIED = Duration.ofSeconds(5);
+
     private final @Nullable Sim sim;
     private final Scheduler scheduler;
     private final Situation now;
@@ -68,7 +71,7 @@ final class Trial {
 
     /** @param server changes how the API server answers the operator and the user */
     static Optional<Violation> simulate(Program program, UnaryOperator<KubeApi> server) {
-        return simulate(program, server, any -> {});
+        return simulate(program, server, false, any -> {});
     }
 
     /** The objects of a program after all faults have ended, without what chance decides. */
@@ -77,6 +80,7 @@ final class Trial {
         simulate(
                         program,
                         UnaryOperator.identity(),
+                        true,
                         objects -> objects.stream()
                                 .filter(item -> !item.is("pods"))
                                 .map(Trial::describe)
@@ -102,7 +106,10 @@ final class Trial {
     }
 
     private static Optional<Violation> simulate(
-            Program program, UnaryOperator<KubeApi> server, Consumer<List<Item>> beforeDeletion) {
+            Program program,
+            UnaryOperator<KubeApi> server,
+            boolean awaitsRetries,
+            Consumer<List<Item>> beforeDeletion) {
         try (var sim = Sim.seeded(1)) {
             sim.allowRepeatedEffects();
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
@@ -112,14 +119,14 @@ final class Trial {
                             sim.scheduler(),
                             server.apply(cluster.server().as(Caller.ADMIN)),
                             new Situation(program, "sim"))
-                    .play(beforeDeletion);
+                    .play(awaitsRetries, beforeDeletion);
         }
     }
 
     static Optional<Violation> run(KubeApi api, Situation situation) {
         var trial = new Trial(null, new RealScheduler(), api, situation);
         try {
-            return trial.play(any -> {});
+            return trial.play(false, any -> {});
         } finally {
             trial.stop();
         }
@@ -138,7 +145,8 @@ final class Trial {
                 + least + ")).isEmpty();";
     }
 
-    private Optional<Violation> play(Consumer<List<Item>> beforeDeletion) {
+    /** @param awaitsRetries without it, a retry races with the next move, which decides whether a version's children ever exist */
+    private Optional<Violation> play(boolean awaitsRetries, Consumer<List<Item>> beforeDeletion) {
         for (String suffix : List.of("a", "b", "routes", "remote")) {
             cluster.create("/api/v1/namespaces", "{'metadata':{'name':'" + now.namespace(suffix) + "'}}");
         }
@@ -149,7 +157,13 @@ final class Trial {
         moves.addAll(now.program.history());
         moves.addAll(List.of(Move.END_FAULTS, Move.START, Move.REVERT));
         try {
-            moves.forEach(this::makeAndSettle);
+            for (Move move : moves) {
+                makeAndSettle(move);
+                if (awaitsRetries && move == Move.END_FAULTS && sim != null) {
+                    sim.pass(RETRIED);
+                    settle();
+                }
+            }
             beforeDeletion.accept(objects);
             makeAndSettle(Move.DELETE);
             delete(twin);

@@ -45,9 +45,6 @@ final class RecordedJobs {
 
     /** Annotates the Job that a step has applied or kept, if one of these new values may record it. */
     void mark(ReconcileAttempt attempt, Step step, List<Step> values, Snapshot<?, ?> from) {
-        if (values.isEmpty()) {
-            return;
-        }
         String keys = values.stream()
                 .map(Step.Remember.class::cast)
                 .filter(value -> value.value() != null)

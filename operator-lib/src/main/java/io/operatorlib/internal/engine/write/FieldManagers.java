@@ -154,9 +154,6 @@ public final class FieldManagers {
      * no field that its present manager lacks, but would keep it from ever removing one.
      */
     List<String> displaced(String applier, Meta resource, ObjectRef target, JsonObject child) {
-        if (current.size() == 1) {
-            return List.of();
-        }
         return siblings(kinds.get(current.indexOf(applier))).strangersTo(resource, target).stream()
                 .filter(other -> !other.equals(applier)
                         && ManagedFields.applied(child, other)
@@ -208,14 +205,10 @@ public final class FieldManagers {
 
     /** The former managers that still own fields of an object. */
     List<String> former(JsonObject object) {
-        var former = new ArrayList<String>();
-        for (JsonObject entry : ManagedFields.entries(object)) {
-            String manager = Json.text(entry, "manager");
-            if (!current.contains(manager) && ours(manager) && holdsAppliedFields(entry)) {
-                former.add(manager);
-            }
-        }
-        return former;
+        return applied(object).stream()
+                .map(entry -> Json.text(entry, "manager"))
+                .filter(manager -> ours(manager) && !current.contains(manager))
+                .toList();
     }
 
     /** How long a former manager has to keep its fields; zero if they can be taken from it now. */
@@ -247,13 +240,9 @@ public final class FieldManagers {
 
     private static List<JsonObject> applied(JsonObject object) {
         return ManagedFields.entries(object).stream()
-                .filter(FieldManagers::holdsAppliedFields)
+                .filter(entry -> Json.text(entry, "operation").equals("Apply")
+                        && Json.text(entry, "subresource").isEmpty()
+                        && !ManagedFields.fields(entry).isEmpty())
                 .toList();
-    }
-
-    private static boolean holdsAppliedFields(JsonObject entry) {
-        return Json.text(entry, "operation").equals("Apply")
-                && Json.text(entry, "subresource").isEmpty()
-                && !ManagedFields.fields(entry).isEmpty();
     }
 }

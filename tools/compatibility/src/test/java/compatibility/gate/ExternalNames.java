@@ -1,6 +1,7 @@
 package compatibility.gate;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.collect.Streams;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ExternalNames {
     private final Set<String> programs;
 
     private ExternalNames(Collection<ClassNode> classes, Collection<ClassNode> library) {
-        calls = new Calls(library);
+        calls = new Calls(Stream.concat(library.stream(), classes.stream()).toList());
         programs = classes.stream()
                 .filter(ExternalNames::takesArguments)
                 .map(ExternalNames::file)
@@ -76,7 +77,7 @@ final class ExternalNames {
         ExternalNames names = new ExternalNames(classes, library);
         classes.forEach(names::addTexts);
         classes.forEach(names::addGiven);
-        classes.forEach(names::addOptions);
+        classes.forEach(names::addCommandLine);
         classes.stream()
                 .filter(type -> type.name.endsWith("Reason") || type.name.endsWith("Diagnosis$Cause"))
                 .forEach(names::addReasons);
@@ -106,16 +107,26 @@ final class ExternalNames {
         }
     }
 
-    /** The options that picocli parses. The values of an annotation are its attributes' names and values in turn. */
-    private void addOptions(ClassNode type) {
-        Stream.concat(
+    /** The commands and options that picocli parses. */
+    private void addCommandLine(ClassNode type) {
+        readAnnotations(type, "Command", "name").forEach(name -> lines.add("command " + name));
+        readAnnotations(type, "Option", "names")
+                .flatMap(names -> ((List<?>) names).stream())
+                .forEach(name -> lines.add("argument " + name));
+    }
+
+    /** The values of an annotation are its attributes' names and values in turn. */
+    private static Stream<Object> readAnnotations(ClassNode type, String picocliType, String attribute) {
+        return Streams.concat(
+                        Stream.ofNullable(type.visibleAnnotations),
                         type.fields.stream().map(field -> field.visibleAnnotations),
                         type.methods.stream().map(method -> method.visibleAnnotations))
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
-                .filter(annotation -> annotation.desc.equals("Lpicocli/CommandLine$Option;"))
-                .flatMap(option -> ((List<?>) option.values.get(option.values.indexOf("names") + 1)).stream())
-                .forEach(name -> lines.add("argument " + name));
+                .filter(annotation -> annotation.desc.equals("Lpicocli/CommandLine$" + picocliType + ";"))
+                .map(annotation -> annotation.values)
+                .filter(values -> values != null && values.contains(attribute))
+                .map(values -> values.get(values.indexOf(attribute) + 1));
     }
 
     private static boolean isEnum(ClassNode type) {

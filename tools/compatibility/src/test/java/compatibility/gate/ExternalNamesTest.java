@@ -67,9 +67,14 @@ class ExternalNamesTest {
             Plan.withoutStatus()
                     .condition(
                             Condition.of("Greeted", true, reason, "said it in " + System.getenv("GREETING_LANGUAGE")))
+                    .condition(refuse("NobodyHome"))
                     .event("Greeting", Reason.TOO_LATE + " for greeter.operatorlib.io/guest in " + arguments[1])
                     .finalizer("greeter.operatorlib.io/farewell")
                     .requeueAfter(java.time.Duration.ofSeconds((arguments[1] + "-greeting").length()));
+        }
+
+        private static Condition refuse(String reason) {
+            return Condition.of("Greeted", false, reason, "said nothing");
         }
     }
 
@@ -85,6 +90,7 @@ class ExternalNamesTest {
                         "key greeter.operatorlib.io/farewell",
                         "name *-greeting",
                         "reason Greeting",
+                        "reason NobodyHome",
                         "reason Shouted",
                         "reason TooLate",
                         "reason Whispered");

@@ -137,7 +137,8 @@ public final class BackupConversion {
         return hub;
     }
 
-    private static Map<String, Object> bodyFromHub(Map<String, Object> hub, String reason, SpecConversion conversion) {
+    private static Map<String, Object> bodyFromHub(
+            Map<String, Object> hub, String errorField, SpecConversion conversion) {
         var old = new LinkedHashMap<>(hub);
         old.remove("status");
         if (hub.get("spec") instanceof Map<?, ?>) {
@@ -148,7 +149,7 @@ public final class BackupConversion {
             boolean succeeded = ready(status, "status").filter("True"::equals).isPresent();
             JsonTree.put(old, succeeded, "status", "succeeded");
             if (!succeeded) {
-                ready(status, "message").ifPresent(message -> JsonTree.put(old, message, "status", reason));
+                ready(status, "message").ifPresent(message -> JsonTree.put(old, message, "status", errorField));
             }
             JsonTree.put(old, JsonTree.at(status, "snapshot", "version"), "status", "etcdVersion");
             JsonTree.put(old, JsonTree.at(status, "snapshot", "revision"), "status", "etcdRevision");

@@ -6,7 +6,7 @@ import io.operatorlib.testing.cluster.LocalClusterOptions;
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +72,7 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
     }
 
     private static String version(Path etcd) throws IOException {
-        String output = new Program(etcd.resolve("etcd"), "--version")
+        String output = new Subprocess(etcd.resolve("etcd"), "--version")
                 .run(VERSION_DEADLINE)
                 .output();
         return output.lines()
@@ -129,7 +129,9 @@ public record LocalPrograms(Path etcd, Path operator, List<Path> otherEtcds) {
     /** The command that runs the operator outside a pod. */
     public List<String> operatorCommand() throws IOException {
         return Stream.of(
-                        Stream.of(Program.JAVA.toString()), Stream.of(OPTIONS), Stream.of("-cp", classPath(), OPERATOR))
+                        Stream.of(Subprocess.JAVA.toString()),
+                        Stream.of(OPTIONS),
+                        Stream.of("-cp", classPath(), OPERATOR))
                 .flatMap(part -> part)
                 .toList();
     }

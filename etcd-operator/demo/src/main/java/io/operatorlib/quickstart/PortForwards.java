@@ -1,7 +1,7 @@
 package io.operatorlib.quickstart;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,11 +47,11 @@ public final class PortForwards implements MemberAccess, AutoCloseable {
                 Path log = forward == null ? Files.createTempFile("port-forward", ".log") : forward.log();
                 Files.writeString(log, "").toFile().deleteOnExit();
                 var program =
-                        new Program().with(kubectl).with(List.of("port-forward", "pod/" + name, ":" + CLIENT_PORT));
+                        new Subprocess().with(kubectl).with(List.of("port-forward", "pod/" + name, ":" + CLIENT_PORT));
                 forward = new Forward(program.log(log).start(), log);
                 forwards.put(name, forward);
             }
-            var address = FORWARDING.matcher(Program.readLog(forward.log()));
+            var address = FORWARDING.matcher(Subprocess.readLog(forward.log()));
             return address.find() ? Optional.of("http://" + address.group(1)) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -62,6 +62,6 @@ public final class PortForwards implements MemberAccess, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        forwards.values().forEach(forward -> Program.kill(forward.process()));
+        forwards.values().forEach(forward -> Subprocess.kill(forward.process()));
     }
 }

@@ -58,7 +58,7 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.testing.internal.Actor",
                                     "io.operatorlib.testing.internal.InjectionRuns",
                                     "io.operatorlib.testing.internal.SimThreads",
-                                    "io.operatorlib.testing.internal.process.Program",
+                                    "io.operatorlib.testing.internal.process.Subprocess",
                                     "io.operatorlib.testing.apiproxy.Upstream",
                                     "io.operatorlib.testing.cluster.LocalClusterMain",
                                     "io.operatorlib.testing.story.Teller")

@@ -19,7 +19,7 @@ class ProcessLaunchersTest {
             Pattern.compile("new ProcessBuilder[(]|ProcessBuilder[:]:new|getRuntime[(][)]\\s*[.]exec");
 
     private static final List<String> LAUNCHERS = List.of(
-            "process/Program", // the test kit, and all that is built on it
+            "process/Subprocess", // the test kit, and all that is built on it
             // these cannot depend on the test kit
             "testsupport/Command", // our tests, also the library's
             "testsupport/DeadlinesIT", // needs a read that blocks
@@ -44,7 +44,7 @@ class ProcessLaunchersTest {
             }
         }
         assertThat(found)
-                .as("classes that use neither Program nor testsupport.Command")
+                .as("classes that use neither Subprocess nor testsupport.Command")
                 .containsExactlyInAnyOrderElementsOf(LAUNCHERS);
     }
 }

@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster;
 
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,14 +61,14 @@ public record Kubectl(Path program, Path kubeconfig, Path folder) {
      * @throws IllegalStateException if it does not end
      */
     public Outcome run(List<String> command) {
-        var process = new Program(command.stream()
+        var process = new Subprocess(command.stream()
                 .map(word -> word.equals("kubectl") ? program : word)
                 .toArray());
         process.environment().put("KUBECONFIG", kubeconfig.toString());
         process.environment().put("HOME", folder.toString());
         process.environment().put("PATH", program.getParent() + File.pathSeparator + PATH);
         try {
-            Program.Result result = process.in(folder).run(LONGEST);
+            Subprocess.Result result = process.in(folder).run(LONGEST);
             return new Outcome(result.output(), result.exitCode());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,7 +3,7 @@ package io.operatorlib.testing.startup;
 import com.google.common.net.UrlEscapers;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.testing.internal.CommandLines;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,8 +98,8 @@ public final class ClassArchive {
         List<Path> manifests =
                 given.manifests.stream().map(ClassArchive::manifest).toList();
 
-        var training = new Program(
-                Program.JAVA,
+        var training = new Subprocess(
+                Subprocess.JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:DumpLoadedClassList=classes.lst",
                 "-D" + Training.PROPERTY + "=" + !given.performsActions);
@@ -109,8 +109,8 @@ public final class ClassArchive {
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
         write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
-        Program.Result dump =
-                new Program(Program.JAVA, "@archive.args").in(folder).run(DUMP_DEADLINE);
+        Subprocess.Result dump =
+                new Subprocess(Subprocess.JAVA, "@archive.args").in(folder).run(DUMP_DEADLINE);
         if (dump.exitCode() != 0) {
             throw new IllegalStateException("the JVM could not write the archive:\n" + dump.output());
         }

@@ -13,7 +13,7 @@ import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.Webhooks;
 import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import io.operatorlib.testing.story.Manifests;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,7 +58,8 @@ final class TrainingRun {
     }
 
     /** @param webhookPort 0 for a free one */
-    static void run(Program program, List<Path> manifests, int webhookPort) throws IOException, InterruptedException {
+    static void run(Subprocess program, List<Path> manifests, int webhookPort)
+            throws IOException, InterruptedException {
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
         Path scratch = Files.createTempDirectory("training-");
@@ -82,11 +83,11 @@ final class TrainingRun {
                 variables.put(InstallOptions.PROBE_PORT, String.valueOf(probes.getLocalPort()));
             }
             Process operator = program.log(output).start();
-            Program.killAtShutdown(operator);
+            Subprocess.killAtShutdown(operator);
             try {
                 new TrainingRun(scheduler, server, operator, output).train(manifests);
             } finally {
-                Program.kill(operator);
+                Subprocess.kill(operator);
             }
         } finally {
             Folders.delete(scratch);
@@ -175,6 +176,6 @@ final class TrainingRun {
     }
 
     private IllegalStateException failure(String problem) throws IOException {
-        return new IllegalStateException(problem + ". Its output:\n" + Program.readLog(output));
+        return new IllegalStateException(problem + ". Its output:\n" + Subprocess.readLog(output));
     }
 }

@@ -10,7 +10,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         int client = freePort();
         int peer = freePort();
         port = freePort();
-        var etcd = new Program(
+        var etcd = new Subprocess(
                 assets.resolve("etcd"),
                 "--data-dir=" + dir.resolve("etcd"),
                 "--listen-client-urls=http://127.0.0.1:" + client,
@@ -66,7 +66,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         Path key = Files.writeString(dir.resolve("sa.key"), serviceAccountKey());
         Path tokens = Files.writeString(dir.resolve("tokens.csv"), TOKEN + ",admin,1,system:masters\n");
         url = "https://127.0.0.1:" + port;
-        var server = new Program(
+        var server = new Subprocess(
                 assets.resolve("kube-apiserver"),
                 "--etcd-servers=http://127.0.0.1:" + client,
                 "--bind-address=127.0.0.1",
@@ -118,7 +118,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         return port;
     }
 
-    private void start(String name, Program program) throws IOException {
+    private void start(String name, Subprocess program) throws IOException {
         try {
             processes.add(program.log(dir.resolve(name + ".log")).start());
         } catch (IOException e) {
@@ -132,7 +132,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         while (!ready()) {
             boolean alive = processes.stream().allMatch(Process::isAlive);
             if (!alive || scheduler.nanoTime() - end > 0) {
-                String log = Program.readLog(dir.resolve("kube-apiserver.log"));
+                String log = Subprocess.readLog(dir.resolve("kube-apiserver.log"));
                 close();
                 throw new IOException(
                         "kube-apiserver did not start: " + log.substring(Math.max(0, log.length() - 2000)));
@@ -179,7 +179,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
     /** Kills both programs and deletes their data. */
     @Override
     public void close() throws IOException {
-        processes.forEach(Program::kill);
+        processes.forEach(Subprocess::kill);
         MoreFiles.deleteRecursively(dir, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 }

@@ -1,7 +1,7 @@
 package io.operatorlib.crashtest.internal.isolation;
 
 import io.operatorlib.testing.internal.Unshare;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,10 +38,10 @@ public record Namespaces(Unshare way) {
     }
 
     /** Runs a command in new namespaces, in which a folder shows the root of this machine. */
-    Program create(Path hostView, boolean network, List<String> command) {
+    Subprocess create(Path hostView, boolean network, List<String> command) {
         String script = (network ? LOOPBACK_UP : "") + "mount -n --rbind / \"$0\" && exec \"$@\"";
         // in a session of its own, so that Ctrl-C leaves the order of the cleanup to us
-        var program = new Program(Unshare.program("setsid"))
+        var program = new Subprocess(Unshare.program("setsid"))
                 // the user must be mapped before the network exists, or its files in sysfs belong to the real root
                 .with(way == Unshare.OF_USER ? way.create(List.of()) : List.of())
                 .with(Unshare.PRIVILEGED.create(kinds(network)))

@@ -1,7 +1,7 @@
 package io.operatorlib.crashtest.internal.isolation;
 
 import com.google.common.io.Closer;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class Sandbox implements Closeable {
         List<String> command = network ? relay(ports.keySet()) : List.of("sh", "-c", "echo $0; read end", Relay.READY);
         holder =
                 namespaces.create(root.hostView(), network, command).in(sockets).start();
-        parts.<Closeable>register(() -> Program.kill(holder));
+        parts.<Closeable>register(() -> Subprocess.kill(holder));
         try {
             for (var port : ports.entrySet()) {
                 parts.register(new Relay(
@@ -65,7 +65,7 @@ public final class Sandbox implements Closeable {
     private static List<String> relay(Set<Integer> ports) {
         URI classes = URI.create(
                 Relay.class.getProtectionDomain().getCodeSource().getLocation().toString());
-        var command = new ArrayList<>(List.of(Program.JAVA.toString()));
+        var command = new ArrayList<>(List.of(Subprocess.JAVA.toString()));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", Path.of(classes).toString(), Relay.class.getName()));
         ports.forEach(port -> command.add(port.toString()));

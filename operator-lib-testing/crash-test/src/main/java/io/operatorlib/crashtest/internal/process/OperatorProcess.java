@@ -2,7 +2,7 @@ package io.operatorlib.crashtest.internal.process;
 
 import io.operatorlib.crashtest.internal.isolation.Namespaces;
 import io.operatorlib.crashtest.internal.scenario.Launch;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ public final class OperatorProcess implements RunningOperator {
     public synchronized void start() throws IOException {
         pod.refresh();
         exitSeen = false;
-        var program = new Program().in(launch.directory()).log(log).withoutInput();
+        var program = new Subprocess().in(launch.directory()).log(log).withoutInput();
         Map<String, String> environment = program.environment();
         isolate(environment, home, pod.temporaryFolder(home));
         environment.put("AWS_EC2_METADATA_DISABLED", "true");

@@ -1,7 +1,7 @@
 package io.operatorlib.crashtest.internal.process;
 
 import com.google.common.collect.Sets;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -47,11 +47,11 @@ final class ProcessTree {
     private int samples;
     private boolean prioritySet;
 
-    ProcessTree(Program program, List<String> command) throws IOException {
+    ProcessTree(Subprocess program, List<String> command) throws IOException {
         Optional<String> setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
                 .filter(file -> Files.isExecutable(Path.of(file)))
                 .findFirst();
-        watchdog = setsid.isEmpty() ? null : new Program(setsid.get(), "/bin/sh", "-c", WATCHDOG).start();
+        watchdog = setsid.isEmpty() ? null : new Subprocess(setsid.get(), "/bin/sh", "-c", WATCHDOG).start();
         try {
             root = program.with(setsid.stream().toList()).with(command).start();
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.process;
 
 import io.operatorlib.testing.internal.NoIsolationException;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ public final class Disks implements AutoCloseable {
         }
         try {
             // in a session of its own, for a terminal's Ctrl-C is for this program
-            return new Disks(new Program(Isolation.tool("setsid"), "/bin/sh", "-c", JANITOR)
+            return new Disks(new Subprocess(Isolation.tool("setsid"), "/bin/sh", "-c", JANITOR)
                     .log(Path.of("/dev/null"))
                     .start());
         } catch (IOException e) {
@@ -118,7 +118,7 @@ public final class Disks implements AutoCloseable {
     }
 
     private static boolean run(String tool, String... arguments) {
-        return new Program(Isolation.tool(tool)).with(List.of(arguments)).succeeds(LONGEST);
+        return new Subprocess(Isolation.tool(tool)).with(List.of(arguments)).succeeds(LONGEST);
     }
 
     /** Unmounts what is mounted; what was in it is gone. */

@@ -3,7 +3,7 @@ package io.operatorlib.testing.cluster.process;
 import io.operatorlib.testing.internal.NoIsolationException;
 import io.operatorlib.testing.internal.ShellWords;
 import io.operatorlib.testing.internal.Unshare;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,10 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
     private boolean works() {
         // AppArmor can grant a user namespace without capabilities, so the probe must use them
         String probe = mount + " -t tmpfs tmpfs /mnt && " + hostnameCommand("probe");
-        return new Program().with(enter()).with(List.of("/bin/sh", "-c", probe)).succeeds(PROBE);
+        return new Subprocess()
+                .with(enter())
+                .with(List.of("/bin/sh", "-c", probe))
+                .succeeds(PROBE);
     }
 
     /** What a command is to be put behind so that it runs, as process 1, in namespaces of its own. */

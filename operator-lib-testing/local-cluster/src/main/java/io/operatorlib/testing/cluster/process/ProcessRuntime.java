@@ -6,7 +6,7 @@ import io.operatorlib.testing.cluster.kubelet.ContainerRuntime;
 import io.operatorlib.testing.cluster.kubelet.HostEntry;
 import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import io.operatorlib.testing.cluster.kubelet.Sandbox;
-import io.operatorlib.testing.internal.process.Program;
+import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -211,11 +211,11 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Nothing to read, and one output. */
-    private static Program background() {
-        return new Program().mergeErrors().withoutInput();
+    private static Subprocess background() {
+        return new Subprocess().mergeErrors().withoutInput();
     }
 
-    private Process launch(Program program, Map<String, String> environment) throws IOException {
+    private Process launch(Subprocess program, Map<String, String> environment) throws IOException {
         program.in(Path.of("/"));
         program.environment().clear();
         program.environment().putAll(environment);
@@ -287,7 +287,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         }
         try {
             Process probe = join(process, desired, false, background());
-            if (!Program.awaitExit(probe, timeout)) {
+            if (!Subprocess.awaitExit(probe, timeout)) {
                 return new ProbeResult(false, "command timed out: " + desired);
             }
             String output = new String(probe.getInputStream().readNBytes(PROBE_OUTPUT), StandardCharsets.UTF_8).strip();
@@ -309,7 +309,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new IOException("container not found (\"" + name + "\")"));
         awaitBegun(process);
-        return join(process, command, terminal, new Program());
+        return join(process, command, terminal, new Subprocess());
     }
 
     /** Where a connection to a port of loopback ends, if it is made inside a pod. */
@@ -335,7 +335,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Begins a command in a container's namespaces, as its user, with its environment. */
-    private Process join(ContainerProcess process, List<String> command, boolean terminal, Program program)
+    private Process join(ContainerProcess process, List<String> command, boolean terminal, Subprocess program)
             throws IOException {
         var inside = process.inside();
         if (inside.isEmpty() || !process.begun()) {

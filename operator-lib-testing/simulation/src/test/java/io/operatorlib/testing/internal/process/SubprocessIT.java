@@ -8,10 +8,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import testsupport.Command;
 
-class ProgramIT {
+class SubprocessIT {
     @Test
     void aRunHasNoInputAndReturnsMoreOutputThanAPipeHolds() throws IOException {
-        var result = new Program("sh", "-c", "echo error >&2; cat; seq 50000; exit 3").run(Duration.ofMinutes(5));
+        var result = new Subprocess("sh", "-c", "echo error >&2; cat; seq 50000; exit 3").run(Duration.ofMinutes(5));
 
         assertThat(result.output()).endsWith("50000\nerror\n");
         assertThat(result.exitCode()).isEqualTo(3);
@@ -20,7 +20,7 @@ class ProgramIT {
     @Test
     void aRunFailsAtItsDeadline() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> new Program("sleep", 3600).run(Duration.ZERO))
+                .isThrownBy(() -> new Subprocess("sleep", 3600).run(Duration.ZERO))
                 .withMessage("no end after PT0S: sleep 3600");
     }
 
@@ -31,7 +31,7 @@ class ProgramIT {
             shell.awaitLine("started");
             ProcessHandle child = shell.process().children().findFirst().orElseThrow();
 
-            assertThat(Program.awaitExit(shell.process(), Duration.ZERO)).isFalse();
+            assertThat(Subprocess.awaitExit(shell.process(), Duration.ZERO)).isFalse();
             // a container may have no process that reaps orphans, but a zombie has no command
             while (child.info().command().isPresent()) {
                 Thread.sleep(10);

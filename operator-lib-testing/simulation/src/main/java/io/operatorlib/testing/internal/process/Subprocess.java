@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A program to run. By default it has the variables and the directory of this JVM, and three pipes. */
-public final class Program {
+public final class Subprocess {
     public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     /** @param output the standard output, followed by the standard error */
@@ -20,17 +20,17 @@ public final class Program {
 
     private final ProcessBuilder builder = new ProcessBuilder();
 
-    public Program(Object... words) {
+    public Subprocess(Object... words) {
         with(Stream.of(words).map(Object::toString).toList());
     }
 
     /** Adds words to the command line. */
-    public Program with(List<String> words) {
+    public Subprocess with(List<String> words) {
         builder.command().addAll(words);
         return this;
     }
 
-    public Program in(Path directory) {
+    public Subprocess in(Path directory) {
         builder.directory(directory.toFile());
         return this;
     }
@@ -40,18 +40,18 @@ public final class Program {
         return builder.environment();
     }
 
-    public Program withoutInput() {
+    public Subprocess withoutInput() {
         builder.redirectInput(Redirect.DISCARD.file());
         return this;
     }
 
-    public Program mergeErrors() {
+    public Subprocess mergeErrors() {
         builder.redirectErrorStream(true);
         return this;
     }
 
     /** Appends output and errors to a file. */
-    public Program log(Path file) {
+    public Subprocess log(Path file) {
         builder.redirectOutput(Redirect.appendTo(file.toFile()));
         return mergeErrors();
     }

@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.cli;
 import com.google.gson.JsonObject;
 import io.operatorlib.crashtest.internal.report.Escape;
 import io.operatorlib.crashtest.internal.report.Report;
+import io.operatorlib.crashtest.internal.report.ReportFolder;
 import io.operatorlib.crashtest.internal.report.UpgradeReport;
 import io.operatorlib.crashtest.internal.run.Run;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
@@ -111,7 +112,7 @@ public final class CrashTest {
         Scenario scenario = reader.read();
         List<List<Fault>> only = options.only.stream().map(Fault::parse).toList();
         scenario.requirePlaceFor(only);
-        Report.clear(options.report);
+        var reports = ReportFolder.prepare(options.report);
         Results results = new Search(
                         scenario,
                         plan -> Run.play(scenario, plan, () -> cancelled),
@@ -122,7 +123,7 @@ public final class CrashTest {
         err.println();
         out.print(report.text());
         out.flush();
-        report.write(options.report);
+        reports.write(report);
         err.println("Details: " + options.report.resolve("report.html"));
         if (results.interrupted()) {
             return INTERRUPTED;
@@ -136,13 +137,13 @@ public final class CrashTest {
         if (!options.only.isEmpty()) {
             return fail("an upgrade test injects no faults; remove --only");
         }
-        Report.clear(options.report);
+        var reports = ReportFolder.prepare(options.report);
         var results = UpgradeResults.test(upgrade, () -> cancelled, err::println);
         var report = new UpgradeReport(upgrade, results);
         err.println();
         out.print(report.text());
         out.flush();
-        report.write(options.report);
+        reports.write(report);
         err.println("Details: " + options.report.resolve("report.html"));
         int withoutFindings = results.obstacle().isEmpty() ? 0 : fail(results.obstacle());
         return results.failures().isEmpty() ? withoutFindings : WRONG_STATES;

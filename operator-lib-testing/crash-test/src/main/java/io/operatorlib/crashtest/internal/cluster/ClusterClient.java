@@ -13,7 +13,7 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.internal.state.Normalizer;
+import io.operatorlib.testing.internal.state.Snapshot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -314,7 +314,7 @@ public final class ClusterClient {
                     .with("fieldManager", FIELD_MANAGER + "-conflict")
                     .withBody(
                             "application/merge-patch+json",
-                            "{\"metadata\":{\"annotations\":{\"" + Normalizer.CONFLICT_ANNOTATION + "\":" + value
+                            "{\"metadata\":{\"annotations\":{\"" + Snapshot.CONFLICT_ANNOTATION + "\":" + value
                                     + "}}}"));
         }
     }

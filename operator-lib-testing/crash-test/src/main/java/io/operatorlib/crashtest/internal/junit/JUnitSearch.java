@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.junit;
 
 import io.operatorlib.crashtest.internal.report.Report;
+import io.operatorlib.crashtest.internal.report.ReportFolder;
 import io.operatorlib.crashtest.internal.run.Run;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
@@ -44,13 +45,13 @@ public final class JUnitSearch {
                 factory.map(test -> ShellWords.quote("-Dtest=" + test) + " ").orElse("");
         try (var shutdown = new Shutdown()) {
             Scenario scenario = builder.build();
-            Report.clear(folder);
+            var reports = ReportFolder.prepare(folder);
             Results results = new Search(
                             scenario, plan -> Run.play(scenario, plan, shutdown::hasBegun), JUnitSearch::print)
                     .strict(true)
                     .run(builder.only());
             var report = new Report(scenario, results, trial -> replay + "\"-D" + ONLY + "=" + trial.name() + "\"");
-            report.write(folder);
+            reports.write(report);
             var verdicts = new Verdicts(
                     report, "Details: " + folder.resolve("report.html").toUri());
             print(verdicts.summary());

@@ -12,9 +12,6 @@ import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.search.Trial.Verdict;
 import io.operatorlib.testing.internal.ShellWords;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,30 +25,12 @@ import java.util.stream.Stream;
  * @param replayCommand gives the command that replays a trial
  */
 public record Report(Scenario scenario, Results results, Function<Trial, String> replayCommand) {
-    public static final List<String> FILES = List.of("report.txt", "report.html", "junit.xml", "findings.yaml");
-
     /** Lists on the terminal end after this many items. The HTML report has all. */
     private static final int LISTED = 5;
 
     /** @param invocation the command that started the test, without {@code --only} */
     public Report(Scenario scenario, Results results, List<String> invocation) {
         this(scenario, results, trial -> withOnly(invocation, trial));
-    }
-
-    /** Creates the folder and deletes its reports, or CI could publish an earlier result. */
-    public static void clear(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        for (String name : FILES) {
-            Files.deleteIfExists(folder.resolve(name));
-        }
-    }
-
-    public void write(Path folder) throws IOException {
-        List<String> contents = List.of(
-                text() + Escape.terminal(obstacle()), HtmlReport.render(this), JUnitReport.render(this), entries());
-        for (int i = 0; i < FILES.size(); i++) {
-            Files.writeString(folder.resolve(FILES.get(i)), contents.get(i));
-        }
     }
 
     public String text() {
@@ -106,7 +85,7 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
     }
 
     /** The new findings, as entries for the file of known findings. */
-    private String entries() {
+    String entries() {
         return Stream.concat(
                         results.findings().stream()
                                 .map(each -> each.asKnown(each.evidence().headline())),

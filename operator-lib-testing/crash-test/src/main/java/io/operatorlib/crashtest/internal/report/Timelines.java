@@ -1,7 +1,7 @@
 package io.operatorlib.crashtest.internal.report;
 
 import io.operatorlib.crashtest.internal.run.Activity;
-import io.operatorlib.testing.internal.state.Normalizer;
+import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,6 +56,6 @@ final class Timelines {
     }
 
     private static String key(Activity.Event event) {
-        return Normalizer.namePattern(event.text()) + event.status();
+        return ObjectId.namePattern(event.text()) + event.status();
     }
 }

@@ -4,9 +4,6 @@ import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.upgrade.Upgrade;
 import io.operatorlib.crashtest.internal.upgrade.UpgradeResults;
 import io.operatorlib.internal.json.Durations;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,13 +15,6 @@ import java.util.stream.Collectors;
 /** The reports of an upgrade test. */
 public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
     private static final String TEST_CLASS = "crash-test.upgrade";
-
-    public void write(Path folder) throws IOException {
-        String text = text() + Escape.terminal(Report.describeObstacle(results.obstacle()));
-        Files.writeString(folder.resolve("report.txt"), text);
-        Files.writeString(folder.resolve("report.html"), html(text));
-        Files.writeString(folder.resolve("junit.xml"), junit());
-    }
 
     public String text() {
         var lines = new ArrayList<String>();
@@ -74,7 +64,7 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
         return runs;
     }
 
-    private String html(String text) {
+    String html(String text) {
         var out = new StringBuilder(HtmlReport.HEAD)
                 .append(HtmlReport.tag("h1", "crash-test report"))
                 .append(HtmlReport.tag("pre", text));
@@ -84,7 +74,7 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
         return out.append("</body></html>\n").toString();
     }
 
-    private String junit() {
+    String junit() {
         Duration took = results.run().took();
         var cases = new ArrayList<String>();
         for (UpgradeResults.Failure failure : results.failures()) {

@@ -4,7 +4,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiserver.Call;
-import io.operatorlib.testing.internal.state.Normalizer;
+import io.operatorlib.testing.internal.state.ObjectId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,7 +84,7 @@ final class Traffic {
 
     private synchronized void accept(Call call) {
         Write write = write(call);
-        Write pattern = write.named(Normalizer.namePattern(write.name()));
+        Write pattern = write.named(ObjectId.namePattern(write.name()));
         String name = call.verb().matches("update|patch") ? write.name() : pattern.name();
         unsampled.add(new HotLoops.Repetition(pattern.toString(), call.namespace() + "/" + name));
         if (accepted.size() < MAX_RECORDED) {

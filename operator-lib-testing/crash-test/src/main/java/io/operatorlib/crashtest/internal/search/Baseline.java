@@ -13,7 +13,7 @@ import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.testing.internal.state.Expectation;
 import io.operatorlib.testing.internal.state.Field;
-import io.operatorlib.testing.internal.state.Normalizer;
+import io.operatorlib.testing.internal.state.ObjectId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -234,7 +234,7 @@ public final class Baseline {
     public List<String> omittedIn(RunResult run) {
         return shown().writes().stream()
                 .filter(write -> write.step() == run.lastStep())
-                .map(write -> write.named(Normalizer.namePattern(write.name())))
+                .map(write -> write.named(ObjectId.namePattern(write.name())))
                 .distinct()
                 .filter(write -> run.activity().count(write) == 0
                         && runs.stream().allMatch(usual -> usual.activity().count(write) > 0))

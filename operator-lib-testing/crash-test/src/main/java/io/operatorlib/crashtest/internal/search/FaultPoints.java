@@ -5,7 +5,7 @@ import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Write;
-import io.operatorlib.testing.internal.state.Normalizer;
+import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class FaultPoints {
         this.references = references;
         this.names = references.stream()
                 .map(run -> run.writes().stream()
-                        .map(write -> Normalizer.namePattern(write.name()))
+                        .map(write -> ObjectId.namePattern(write.name()))
                         .collect(Collectors.toSet()))
                 .toList();
     }
@@ -87,7 +87,7 @@ final class FaultPoints {
     private List<Fault> faultsAt(List<Write> writes, int from) {
         var faults = new ArrayList<Fault>();
         for (int i = from; i < writes.size(); i++) {
-            String name = Normalizer.namePattern(writes.get(i).name());
+            String name = ObjectId.namePattern(writes.get(i).name());
             Write write = writes.get(i).named(names.stream().allMatch(run -> run.contains(name)) ? name : "*");
             int occurrence = (int) writes.subList(0, i + 1).stream()
                     .filter(write::matches)

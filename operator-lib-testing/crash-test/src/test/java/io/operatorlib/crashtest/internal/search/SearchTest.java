@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.crashtest.internal.report.Report;
+import io.operatorlib.crashtest.internal.report.ReportFolder;
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunPlan;
@@ -260,8 +261,9 @@ class SearchTest {
     void aKnownFindingHidesNoOtherSymptomOrFault(FaultKind kind, String phase, String text, @TempDir Path folder)
             throws Exception {
         Scenario first = scenario(0, FaultKind.CONFLICT);
-        new Report(first, search(first, plan -> plan.isReference() ? "Ready" : "Stuck"), List.of("crash-test"))
-                .write(folder);
+        new ReportFolder(folder)
+                .write(new Report(
+                        first, search(first, plan -> plan.isReference() ? "Ready" : "Stuck"), List.of("crash-test")));
         Scenario next = scenario(0, KnownFinding.read(folder.resolve("findings.yaml")), kind);
         assertThat(new Report(next, search(next, plan -> plan.isReference() ? "Ready" : phase), List.of("crash-test"))
                         .text())
@@ -318,7 +320,7 @@ class SearchTest {
         var runs = new AtomicInteger();
         Results results =
                 search(scenario, plan -> !plan.faults().isEmpty() && runs.incrementAndGet() == 1 ? "Stuck" : "Ready");
-        new Report(scenario, results, List.of("crash-test")).write(folder);
+        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test")));
 
         assertThat(folder.resolve("report.txt"))
                 .content()
@@ -335,7 +337,7 @@ class SearchTest {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results =
                 search(scenario, plan -> Fault.format(plan.faults()).startsWith("conflict") ? "missed" : "Ready");
-        new Report(scenario, results, List.of("crash-test")).write(folder);
+        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test")));
 
         for (String file : List.of("report.txt", "report.html", "junit.xml")) {
             assertThat(folder.resolve(file))
@@ -354,7 +356,7 @@ class SearchTest {
     void reportsGroupFaultsAndKeepTheOperatorsTextAsText(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results = search(scenario, plan -> plan.faults().isEmpty() ? "Ready" : "<script>&\"]]>\0\33[2J\uD800");
-        new Report(scenario, results, List.of("crash-test", "it's $HOME")).write(folder);
+        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test", "it's $HOME")));
 
         assertThat(folder.resolve("report.txt"))
                 .content()

@@ -41,7 +41,7 @@ final class ChanceValues {
                 .toList();
         random = fields.stream()
                 .filter(field ->
-                        !consensus.agreesOn(field) || first.value(field).contains(Normalizer.UNKNOWN_UID))
+                        !consensus.agreesOn(field) || first.value(field).contains(Value.UNKNOWN_UID))
                 .filter(this::looksRandom)
                 .collect(Collectors.toSet());
         copies = new Copies(runs.stream().map(Transition::after).toList(), random);
@@ -83,7 +83,7 @@ final class ChanceValues {
                 && !texts.stream()
                         .allMatch(text -> Texts.isNumericTime(text)
                                 || MEASUREMENT.matcher(text).matches())
-                && (first.value(field).contains(Normalizer.UNKNOWN_UID) || !Disagreements.isReordered(runs, field));
+                && (first.value(field).contains(Value.UNKNOWN_UID) || !Disagreements.isReordered(runs, field));
     }
 
     private boolean isTimeOfAction(Field field) {

@@ -104,7 +104,7 @@ public final class Flattener {
         }
         return simulated
                 ? ASSIGNED.contains(name) || (workload && (ROLLOUTS.contains(path) || REVISIONS.contains(path)))
-                : HISTORY.contains(path) || ROLLOUTS.contains(path) || name.equals(Normalizer.CONFLICT_ANNOTATION);
+                : HISTORY.contains(path) || ROLLOUTS.contains(path) || name.equals(Snapshot.CONFLICT_ANNOTATION);
     }
 
     private void add(String path, JsonElement element) {
@@ -169,7 +169,7 @@ public final class Flattener {
         }
         if (workload && REVISIONS.contains(path)) {
             boolean latest = text.equals(Json.text(root, "status", "updateRevision"));
-            return Value.placeholder(latest ? Normalizer.LATEST_REVISION : Normalizer.OLDER_REVISION);
+            return Value.placeholder(latest ? Value.LATEST_REVISION : Value.OLDER_REVISION);
         }
         for (String end : ALLOCATED) {
             if (path.endsWith(end)) {

@@ -16,21 +16,9 @@ import java.util.regex.Pattern;
 
 /** Turns one snapshot into a {@link State} that can be compared with that of another run. */
 public final class Normalizer {
-    /** The annotation that is set and removed to cause a conflict. Operators may copy it to other objects. */
-    public static final String CONFLICT_ANNOTATION = "crash-test.operatorlib.io/conflict";
-
-    static final String LATEST_REVISION = "<latest revision>";
-    static final String OLDER_REVISION = "<older revision>";
-    static final String UNKNOWN_UID = "<uid>";
-
-    private static final Pattern UID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-
     /** The ranges from which the cluster gives addresses to pods and Services. */
     private static final Pattern ADDRESS =
             Pattern.compile("\\b(127\\.1\\d\\d|10\\.(9[6-9]|10\\d|11[01]))\\.\\d+\\.\\d+\\b");
-
-    /** Kubernetes makes random suffixes of these characters. */
-    private static final Pattern SUFFIX = Pattern.compile("(?<=-)[bcdfghjklmnpqrstvwxz2456789]{5}$");
 
     /** A shorter name is too easily a word or a number of some other text. */
     private static final int MIN_REPLACED_NAME = 5;
@@ -61,29 +49,18 @@ public final class Normalizer {
         return new Normalizer(ignored).state(snapshot, names);
     }
 
-    /** The name with {@code *} for a UUID and for a suffix of Kubernetes. */
-    public static String namePattern(String name) {
-        return SUFFIX.matcher(UID.matcher(name).replaceAll("*")).replaceAll("*");
-    }
-
-    static ObjectId id(JsonObject object) {
-        ObjectId id = ObjectId.of(object);
-        String prefix = Json.text(object, "metadata", "generateName");
-        return id.with(namePattern(prefix.isEmpty() ? id.name() : prefix + "*"), 1);
-    }
-
     private State state(Snapshot snapshot, RandomNames names) {
         var alike = new HashMap<ObjectId, List<JsonObject>>();
         for (JsonObject object : snapshot.objects()) {
-            ObjectId id = names.pattern(id(object));
+            ObjectId id = names.pattern(ObjectId.patternOf(object));
             String name = Json.key(object).name();
             uids.put(Json.uid(object), "<uid of " + id + ">");
             if (id.name().contains("*")) {
                 replace(name, id.name());
             }
             if (id.kind().equals("StatefulSet")) {
-                replace(Json.text(object, "status", "currentRevision"), OLDER_REVISION);
-                replace(Json.text(object, "status", "updateRevision"), LATEST_REVISION);
+                replace(Json.text(object, "status", "currentRevision"), Value.OLDER_REVISION);
+                replace(Json.text(object, "status", "updateRevision"), Value.LATEST_REVISION);
             }
             if (ignored.stream().noneMatch(ignore -> ignore.covers(id.kind(), name, ""))) {
                 alike.computeIfAbsent(id, any -> new ArrayList<>()).add(object);
@@ -142,8 +119,9 @@ public final class Normalizer {
     private String mask(String text) {
         String result = Texts.withoutTimes(randomNames.isEmpty() ? text : withoutNames(text));
         if (result.contains("-")) {
-            result = UID.matcher(result)
-                    .replaceAll(uid -> Matcher.quoteReplacement(uids.getOrDefault(uid.group(), UNKNOWN_UID)));
+            result = ObjectId.UID
+                    .matcher(result)
+                    .replaceAll(uid -> Matcher.quoteReplacement(uids.getOrDefault(uid.group(), Value.UNKNOWN_UID)));
         }
         return result.contains("127.") || result.contains("10.")
                 ? ADDRESS.matcher(result).replaceAll("<address>")

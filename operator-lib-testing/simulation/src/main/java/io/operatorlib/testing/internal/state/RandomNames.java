@@ -25,7 +25,7 @@ final class RandomNames {
         var byKind = new HashMap<ObjectId, List<Set<String>>>();
         for (int run = 0; run < faultFree.size(); run++) {
             for (JsonObject object : faultFree.get(run).objects()) {
-                ObjectId id = Normalizer.id(object);
+                ObjectId id = ObjectId.patternOf(object);
                 stable.add(id);
                 byKind.computeIfAbsent(id.with("", 1), any -> emptySets(faultFree.size()))
                         .get(run)

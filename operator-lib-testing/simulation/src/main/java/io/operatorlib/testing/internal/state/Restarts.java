@@ -93,7 +93,7 @@ public final class Restarts {
             if (isFollowed(pod, ignored)) {
                 ObjectId owner = owner(pod);
                 uids.computeIfAbsent(
-                                names.pattern(owner.with(Normalizer.namePattern(owner.name()), 1)),
+                                names.pattern(owner.with(ObjectId.namePattern(owner.name()), 1)),
                                 any -> new HashSet<>())
                         .add(Json.uid(pod));
             }

@@ -17,6 +17,9 @@ public record Snapshot(
         Set<ObjectId> replaced,
         Set<Field> changing,
         Restarts.Pods pods) {
+    /** The annotation that is set and removed to cause a conflict. Operators may copy it to other objects. */
+    public static final String CONFLICT_ANNOTATION = "crash-test.operatorlib.io/conflict";
+
     /** A snapshot in which restarts are not followed. */
     public Snapshot(List<JsonObject> objects, List<JsonObject> before, Set<ObjectId> replaced, Set<Field> changing) {
         this(objects, before, replaced, changing, Restarts.Pods.NONE);

@@ -10,6 +10,10 @@ public record Value(String compared, String original) {
     static final Value ABSENT = placeholder("");
     static final Value EXISTS = placeholder("<exists>");
 
+    static final String LATEST_REVISION = "<latest revision>";
+    static final String OLDER_REVISION = "<older revision>";
+    static final String UNKNOWN_UID = "<uid>";
+
     static Value placeholder(String text) {
         return new Value(text, "");
     }

@@ -1,0 +1,38 @@
+package io.operatorlib.crashtest.internal.report;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The folder that gets a test's report in each format. */
+public record ReportFolder(Path path) {
+    private static final List<String> FILES = List.of("report.txt", "report.html", "junit.xml", "findings.yaml");
+
+    /** Creates the folder and deletes its reports, or CI could publish an earlier result. */
+    public static ReportFolder prepare(Path path) throws IOException {
+        Files.createDirectories(path);
+        for (String name : FILES) {
+            Files.deleteIfExists(path.resolve(name));
+        }
+        return new ReportFolder(path);
+    }
+
+    public void write(Report report) throws IOException {
+        String text = report.text() + Escape.terminal(report.obstacle());
+        writeFiles(text, HtmlReport.render(report), JUnitReport.render(report), report.entries());
+    }
+
+    public void write(UpgradeReport report) throws IOException {
+        String text = report.text()
+                + Escape.terminal(Report.describeObstacle(report.results().obstacle()));
+        writeFiles(text, report.html(text), report.junit());
+    }
+
+    /** @param contents in the order of {@link #FILES} */
+    private void writeFiles(String... contents) throws IOException {
+        for (int i = 0; i < contents.length; i++) {
+            Files.writeString(path.resolve(FILES.get(i)), contents[i]);
+        }
+    }
+}

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApiError extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private static final String PAGE_NOT_FOUND = "404 page not found";
-
     private final int code;
     private final transient JsonObject status;
 
@@ -75,12 +73,12 @@ public final class ApiError extends RuntimeException {
 
     /** No handler of the server knows the path; a real server answers with plain text instead of a Status. */
     public static ApiError noSuchPage() {
-        return new ApiError(404, "", PAGE_NOT_FOUND, null);
+        return new ApiError(404, "", "404 page not found", null);
     }
 
     /** The reply's body: a Status, or a line of text for an unknown path. */
     public String body() {
-        return getMessage() == null || !getMessage().equals(PAGE_NOT_FOUND) ? status.toString() : PAGE_NOT_FOUND + "\n";
+        return code == 404 && reason().isEmpty() ? getMessage() + "\n" : status.toString();
     }
 
     public static ApiError alreadyExists(ServedKind kind, String name) {

@@ -1,12 +1,15 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.postgres.demo.Writer.Write;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * Injects seeded faults into a cluster, episode after episode. Each instance has a writer of its own, which finds an instance
@@ -32,16 +35,32 @@ public final class Episodes {
         this.synchronous = synchronous;
     }
 
-    /** Arguments: how many episodes, the seed, and {@code asynchronous} where commits are to wait for nobody. */
+    enum Replication {
+        SYNCHRONOUS,
+        ASYNCHRONOUS
+    }
+
+    @Command(name = "try-postgres episodes")
+    static final class Options {
+        @Parameters(index = "0", arity = "0..1")
+        int episodes = 50;
+
+        @Parameters(index = "1", arity = "0..1")
+        long seed = 1;
+
+        @Parameters(index = "2", arity = "0..1")
+        Replication replication = Replication.SYNCHRONOUS;
+    }
+
     public static void main(String[] args) throws Exception {
-        int episodes = args.length > 0 ? Integer.parseInt(args[0]) : 50;
-        long seed = args.length > 1 ? Long.parseLong(args[1]) : 1;
-        boolean synchronous = args.length < 3 || !args[2].equals("asynchronous");
+        var options = CommandLines.parseOrExit(new Options(), args);
+        long seed = options.seed;
+        boolean synchronous = options.replication == Replication.SYNCHRONOUS;
         var teller = new Teller(System.out, false);
         DemoCluster.tell(Machine.needed(), OperatorByName.class, seed, teller, (admin, demo, network) -> {
             demo.create(synchronous);
             new Episodes(demo.machine(), admin, new FaultInjector(admin, network, seed, teller), teller, synchronous)
-                    .run(faults(episodes, seed));
+                    .run(faults(options.episodes, seed));
         });
     }
 

@@ -1,21 +1,28 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.postgres.PostgresOperator;
+import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** Measures from the loss of a primary to the first write that its successor acknowledges; nine times, unless told otherwise. */
 public final class FailoverTimes {
-    private static final int TIMES = 9;
+    @Command(name = "try-postgres failover")
+    static final class Options {
+        @Parameters(arity = "0..1")
+        int times = 9;
+    }
 
     private FailoverTimes() {}
 
     public static void main(String[] args) throws Exception {
-        int times = args.length == 0 ? TIMES : Integer.parseInt(args[0]);
+        int times = CommandLines.parseOrExit(new Options(), args).times;
         var lost = new ArrayList<Duration>();
         var teller = new Teller(System.out, false);
         DemoCluster.tell(Machine.needed(), PostgresOperator.class, 1, teller, (admin, demo, network) -> {

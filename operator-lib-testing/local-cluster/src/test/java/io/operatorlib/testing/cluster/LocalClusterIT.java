@@ -186,6 +186,15 @@ class LocalClusterIT {
     }
 
     @Test
+    void aProbeSucceedsAlthoughItPrintsMoreThanAPipeHolds() {
+        pod("verbose", "exec sleep 1000", """
+                "readinessProbe": {"exec": {"command": ["seq", "50000"]}, "periodSeconds": 1, "timeoutSeconds": 30}
+                """, "\"terminationGracePeriodSeconds\": 0");
+        awaitReady("verbose");
+        trial.delete(V1Pod.class, "verbose", AT_ONCE);
+    }
+
+    @Test
     void secretsAndConfigMapsAreFilesAndVariables() {
         trial.create(V1Secret.class, "{\"metadata\": {\"name\": \"s\"}, \"data\": {\"password\": \"w6Ru\"}}");
         trial.create(V1ConfigMap.class, "{\"metadata\": {\"name\": \"c\"}, \"data\": {\"COLOUR\": \"blue\"}}");

@@ -286,12 +286,18 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
             return new ProbeResult(false, "the container does not run");
         }
         try {
-            Process probe = join(process, desired, false, background());
-            if (!Subprocess.awaitExit(probe, timeout)) {
-                return new ProbeResult(false, "command timed out: " + desired);
+            Path log = Files.createTempFile("probe", ".log"); // a full pipe would block the probe
+            try (var output = Files.newInputStream(log)) {
+                Process probe = join(process, desired, false, background().log(log));
+                if (!Subprocess.awaitExit(probe, timeout)) {
+                    return new ProbeResult(false, "command timed out: " + desired);
+                }
+                return new ProbeResult(
+                        probe.exitValue() == 0,
+                        new String(output.readNBytes(PROBE_OUTPUT), StandardCharsets.UTF_8).strip());
+            } finally {
+                Files.delete(log);
             }
-            String output = new String(probe.getInputStream().readNBytes(PROBE_OUTPUT), StandardCharsets.UTF_8).strip();
-            return new ProbeResult(probe.exitValue() == 0, output);
         } catch (IOException e) {
             return new ProbeResult(false, String.valueOf(e.getMessage()));
         }

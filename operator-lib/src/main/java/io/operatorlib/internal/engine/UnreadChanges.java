@@ -51,14 +51,14 @@ final class UnreadChanges {
                 || selector.kind().kind().equals("Job")) {
             return false;
         }
+        if (WorkloadSummary.of(before).rolling() != WorkloadSummary.of(after).rolling()) {
+            return false; // the condition Ready waits for a rolling workload, whatever the reconciler reads
+        }
         if (selector.seenAs() != JsonObject.class) {
             return after.hasSameContent(before);
         }
         return switch (reads.getOrDefault(after.uid(), Read.NOTHING)) {
-            // the condition Ready waits for a rolling workload, whatever the reconciler reads
-            case NOTHING ->
-                WorkloadSummary.of(before).rolling()
-                        == WorkloadSummary.of(after).rolling();
+            case NOTHING -> true;
             case SUMMARY -> WorkloadSummary.of(before).equals(WorkloadSummary.of(after));
             case WHOLE -> false;
         };

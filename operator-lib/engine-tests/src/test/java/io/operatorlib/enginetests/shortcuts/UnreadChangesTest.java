@@ -125,9 +125,12 @@ class UnreadChangesTest {
         assertThat(shop.said("a", "Ready")).startsWith("False");
     }
 
-    @Test
-    void readyFollowsTheEndOfARolloutThatTheReconcilerDoesNotRead() {
-        start(owner, seen -> PLAN.apply(desired(seen)).condition(Condition.ready(true, "Serving", "")));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readyFollowsTheEndOfARolloutThatTheReconcilerDoesNotRead(boolean projected) {
+        start(
+                projected ? ownView() : owner,
+                seen -> PLAN.apply(desired(seen)).condition(Condition.ready(true, "Serving", "")));
         shop.patchStatus(DEPLOYMENTS, "a", AVAILABLE);
         shop.declare("a", "app:2");
         settle();
@@ -178,6 +181,10 @@ class UnreadChangesTest {
     }
 
     private void startWithView() {
+        start(ownView(), seen -> PLAN.apply(desired(seen)));
+    }
+
+    private static Controller<Spec, Status> ownView() {
         var view = Selection.of(V1Deployment.class)
                 .transform(
                         Available.class,
@@ -185,6 +192,6 @@ class UnreadChangesTest {
                                 deployment.getStatus() == null
                                         ? null
                                         : deployment.getStatus().getAvailableReplicas()));
-        start(Controller.of(APP).owns(view), seen -> PLAN.apply(desired(seen)));
+        return Controller.of(APP).owns(view);
     }
 }

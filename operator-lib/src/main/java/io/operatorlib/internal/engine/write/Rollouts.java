@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.write;
 
-import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -40,22 +40,22 @@ final class Rollouts {
             if (!workload && BuiltInKinds.known(kind).isPresent()) {
                 continue;
             }
-            Stream<JsonObject> written = attempt.written().stream()
+            Stream<ResourceKey> written = attempt.written().stream()
                     .filter(target -> target.kind().equals(kind))
                     .flatMap(target -> attempt.result(target).stream())
                     .filter(child ->
-                            Owners.include(child, owner) && selector.matches(child) && WorkloadProgress.behind(child));
-            Stream<JsonObject> rolling = !workload
+                            Owners.include(child, owner) && selector.matches(child) && WorkloadProgress.behind(child))
+                    .map(Json::key);
+            Stream<ResourceKey> rolling = !workload
                     ? Stream.empty()
                     : caches.of(selector).ownedBy(attempt.key(), owner).stream()
                             .flatMap(child -> caches.of(selector).withContent(child).stream())
-                            .filter(child ->
-                                    !child.broken() && !child.deleting() && selector.seenAs() == JsonObject.class)
-                            .filter(child -> WorkloadSummary.of(child).rolling())
-                            .map(StoredObject::json);
-            Optional<JsonObject> first = Stream.concat(written, rolling).findFirst();
+                            .filter(child -> !child.deleting()
+                                    && WorkloadSummary.of(child).rolling())
+                            .map(StoredObject::key);
+            Optional<ResourceKey> first = Stream.concat(written, rolling).findFirst();
             if (first.isPresent()) {
-                return Optional.of(kind.kind() + " " + Json.key(first.get()).name());
+                return Optional.of(kind.kind() + " " + first.get().name());
             }
         }
         return Optional.empty();

@@ -12,6 +12,7 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1Role;
 import io.kubernetes.client.openapi.models.V1RoleBinding;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -19,12 +20,15 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
@@ -215,6 +219,31 @@ class TogetherTest {
             assertThat(shop.get(DEPLOYMENTS, "a").keySet()).isEmpty();
             assertThat(List.of("m0", "m2", "other"))
                     .noneMatch(name -> shop.get(MAPS, name).isEmpty());
+        }
+    }
+
+    @Test
+    void aMissingCrdDoesNotHoldBackAReplaceableWorkloadThatIsPlannedBeforeIt() {
+        var monitor = Kind.of("example.com", "v1", "Monitor", Spec.class, Status.class);
+        try (var shop = Workshop.simulated()) {
+            shop.start(OWNER.owns(V1StatefulSet.class).reconcile(seen -> {
+                var pods = Workshop.deployment(seen, new V1Container().image("app"))
+                        .getSpec();
+                var set = Resources.statefulSet(
+                        seen.ownedMeta("a"),
+                        Map.of("app", "a"),
+                        1,
+                        Objects.requireNonNull(pods).getTemplate());
+                return PLAN.apply(Rollout.of(seen, set).replaceable())
+                        .apply(monitor.object(seen.ownedMeta("a"), seen.spec()))
+                        .together();
+            }));
+
+            shop.declare("a", "x");
+
+            assertThat(shop.said("a", "Reconciled")).startsWith("False KindNotServed");
+            assertThat(shop.get(KindRef.assumed("apps/v1", "StatefulSet"), "a").keySet())
+                    .isNotEmpty();
         }
     }
 

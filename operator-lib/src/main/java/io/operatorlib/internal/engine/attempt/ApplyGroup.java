@@ -105,19 +105,28 @@ public record ApplyGroup(List<Step.Apply> applies) implements ExternalAction {
         addDistinct(peers.subList(start, peers.size()), arranged);
     }
 
+    /** An {@link Step.ApplyWorkload} joins no group, because it may also write to the resource, which only one thread does. */
     private static void addDistinct(List<Step> peers, List<Step> arranged) {
-        var applies = peers.stream()
-                .filter(Step.Apply.class::isInstance)
-                .map(Step.Apply.class::cast)
-                .toList();
+        var applies = new ArrayList<Step.Apply>();
+        for (Step step : peers) {
+            if (step instanceof Step.Apply apply) {
+                applies.add(apply);
+            } else {
+                addGroups(List.copyOf(applies), arranged);
+                applies.clear();
+                arranged.add(step);
+            }
+        }
+        addGroups(List.copyOf(applies), arranged);
+    }
+
+    private static void addGroups(List<Step.Apply> applies, List<Step> arranged) {
         for (List<Step.Apply> group : Lists.partition(applies, LARGEST)) {
             arranged.addAll(group);
             if (group.size() > 1) {
                 arranged.addAll(Plan.withoutStatus().run(new ApplyGroup(group)).steps());
             }
         }
-        // these may also write to the resource, which only one thread does
-        peers.stream().filter(Step.ApplyWorkload.class::isInstance).forEach(arranged::add);
     }
 
     /** Empty for all custom kinds. */

@@ -53,6 +53,9 @@ final class KeyReconciler<S, T> {
     /** How long a resource of a forbidden namespace waits for its next turn: as long as its informers do for theirs. */
     private static final Duration FORBIDDEN_HOLD = Duration.ofSeconds(10);
 
+    /** No event tells that a skipped namespace is watched again. All resources may wait for that, so they ask seldom. */
+    private static final Duration SKIPPED_RECHECK = Duration.ofMinutes(1);
+
     private static final String OBSERVE = "Observe";
 
     private final Kind<S, T> kind;
@@ -152,6 +155,9 @@ final class KeyReconciler<S, T> {
         if (snapshot.isEmpty()) {
             forget(key);
             return ReconcileResult.of(new End.Gone());
+        }
+        if (!snapshot.get().gaps().namespaces().isEmpty()) {
+            attempt.repeatAfter(SKIPPED_RECHECK);
         }
         state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());

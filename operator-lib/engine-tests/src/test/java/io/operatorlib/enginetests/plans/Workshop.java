@@ -88,7 +88,7 @@ public final class Workshop implements AutoCloseable {
     }
 
     /** Creates one more namespace, which later operators watch too. */
-    String addNamespace() {
+    public String addNamespace() {
         String name = namespace + "-b".repeat(namespaces.size());
         client.create(KindRef.assumed("v1", "Namespace"), "", json("{'metadata':{'name':'" + name + "'}}"), "user");
         namespaces.add(name);
@@ -195,6 +195,11 @@ public final class Workshop implements AutoCloseable {
         forbidden.add("/" + resource);
     }
 
+    /** Ends what {@link #forbid} has begun. */
+    public void allowAll() {
+        forbidden.clear();
+    }
+
     /** Answers the operator's writes to a path with this end with the code 403 and these fields of a Status. */
     public void refuse(String pathEnd, String fields) {
         JsonObject status = json(fields);
@@ -291,7 +296,7 @@ public final class Workshop implements AutoCloseable {
         return client.find(kind, key(name)).orElseGet(JsonObject::new);
     }
 
-    void create(KindRef kind, String object) {
+    public void create(KindRef kind, String object) {
         client.create(kind, namespace, json(object), "user");
     }
 

@@ -208,8 +208,10 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
                 Stream.of(before, unreadable.get(key)).filter(Objects::nonNull).toList();
         if (!doubtful.isEmpty()) {
             affected.addAll(answers == null ? mappings.targets(key) : answers.concerned(key));
+            boolean gapChanged = (before != null) != unreadable.containsKey(key);
             resources.all().stream()
                     .filter(resource -> (selects() && !mapped())
+                            || (gapChanged && doubtful.get(0).isBeside(resource.key()))
                             || doubtful.stream().anyMatch(object -> object.concerns(resource) != Sign.NONE))
                     .forEach(resource -> affected.add(resource.key()));
         }

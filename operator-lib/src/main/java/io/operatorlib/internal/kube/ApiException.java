@@ -9,16 +9,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Thrown if the API server refused a request, which then had no effect. Distinguish errors by {@link #code()} and
- * {@link #reason()}, which come from the Kubernetes Status. The message is for people.
+ * {@link #reason()}, which come from the Kubernetes Status. The message is for people. Where only
+ * its text tells a cause, no class but this one reads it.
  */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     // the error page of a proxy can be long, and its beginning is enough
     private static final int LONGEST_FOREIGN_TEXT = 200;
+
+    /** Kubernetes has no reason of its own for an immutable field, only these words in the messages of its validation. */
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "is immutable|updates to statefulset spec|updates may not change|may not change once set|cannot change roleRef");
 
     private final int code;
     private final String reason;
@@ -147,6 +153,16 @@ public final class ApiException extends RuntimeException {
     public boolean quotaExceeded() {
         return code == 403
                 && (status.startsWith("exceeded quota: ") || status.contains(" is forbidden: exceeded quota: "));
+    }
+
+    /** Tells whether the request would have changed an immutable field. */
+    public boolean immutable() {
+        return reason.equals("Invalid") && namesImmutableField(status);
+    }
+
+    /** Like {@link #immutable()}, for the {@linkplain #status() message} of a refusal with the reason {@code Invalid}. */
+    public static boolean namesImmutableField(String status) {
+        return IMMUTABLE.matcher(status).find();
     }
 
     /** Tells whether an object with this name already exists. */

@@ -103,9 +103,7 @@ public record Failure(String step, String reason, String message, Duration atLea
             return new Failure(step, refused.reason(), text(refused));
         }
         if (why instanceof UndecodableException unobserved) {
-            return unobserved.watchFailed()
-                    ? new Failure(step, "WatchFailed", text(why), UPON_CHANGE)
-                    : new Failure(step, "Undecodable", text(why), UPON_CHANGE);
+            return untilChanged(step, unobserved.reason(), text(why));
         }
         if (why instanceof IncompleteCrdException) {
             return new Failure(step, "CrdIncomplete", text(why));

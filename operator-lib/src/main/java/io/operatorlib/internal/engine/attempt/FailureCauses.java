@@ -2,8 +2,9 @@ package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.Outcome;
 import io.operatorlib.Outcome.Cause;
+import io.operatorlib.internal.engine.observe.UndecodableException;
+import io.operatorlib.internal.kube.ApiException;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Derives the cause of a failure from its step and reason. The components of {@link Outcome.Failed} are texts, and users'
@@ -17,10 +18,6 @@ public final class FailureCauses {
     public static final String DRY_RUN = "DryRun ";
 
     private static final List<String> WRITES = List.of("Create ", "Apply ", "Patch ", "Delete ", "Generate ", DRY_RUN);
-
-    /** Kubernetes has no reason of its own for an immutable field, only these words in the messages of its validation. */
-    private static final Pattern IMMUTABLE = Pattern.compile(
-            "is immutable|updates to statefulset spec|updates may not change|may not change once set|cannot change roleRef");
 
     private FailureCauses() {}
 
@@ -39,7 +36,7 @@ public final class FailureCauses {
             return Cause.RECONCILER_FAILED;
         }
         return switch (reason) {
-            case "Invalid" -> IMMUTABLE.matcher(message).find() ? Cause.IMMUTABLE : Cause.INVALID;
+            case "Invalid" -> ApiException.namesImmutableField(message) ? Cause.IMMUTABLE : Cause.INVALID;
             case "BadRequest", "RequestEntityTooLarge" -> Cause.INVALID;
             case "AlreadyExists" -> Cause.ALREADY_EXISTS;
             case "KindNotServed", "CrdIncomplete" -> Cause.KIND_NOT_SERVED;
@@ -53,7 +50,10 @@ public final class FailureCauses {
                     "Http401",
                     "Http408",
                     "Http429" -> Cause.UNAVAILABLE;
-            case "Undecodable", "WatchFailed", Failure.UNKNOWN_FIELDS, Failure.SPEC_PRUNED -> Cause.UNDECODABLE;
+            case UndecodableException.UNDECODABLE,
+                    UndecodableException.WATCH_FAILED,
+                    Failure.UNKNOWN_FIELDS,
+                    Failure.SPEC_PRUNED -> Cause.UNDECODABLE;
             case StepRefusedException.OTHER_NAMESPACE, StepRefusedException.UNSTABLE -> Cause.RECONCILER_FAILED;
             case "Conflict", StepRefusedException.REVERTED -> Cause.CONFLICT;
             case StepRefusedException.DELETING,

@@ -8,35 +8,41 @@ import org.jspecify.annotations.Nullable;
  * message names the object.
  */
 public final class UndecodableException extends RuntimeException {
+    /** An object does not fit its type, or its projection has failed. */
+    public static final String UNDECODABLE = "Undecodable";
+
+    /** A predicate, a mapper or a reference has failed. */
+    public static final String WATCH_FAILED = "WatchFailed";
+
     private static final long serialVersionUID = 1;
 
     private final String subject;
-    private final boolean watchFailed;
+    private final String reason;
 
     UndecodableException(String object, CodecException why) {
-        this(object + " cannot be decoded: ", String.valueOf(why.getMessage()), why, false);
+        this(object + " cannot be decoded: ", String.valueOf(why.getMessage()), why, UNDECODABLE);
     }
 
     /** @param function the argument of {@code watches} that has thrown */
     UndecodableException(String object, String function, Throwable why) {
-        this("the " + function + " of watches(...) has failed on " + object + ": ", why.toString(), why, true);
+        this("the " + function + " of watches(...) has failed on " + object + ": ", why.toString(), why, WATCH_FAILED);
     }
 
     /** The function of {@code references} has thrown. */
     static UndecodableException ofNames(String kind, Throwable why) {
         return new UndecodableException(
-                "the function of references(...) for " + kind + " has failed: ", why.toString(), why, true);
+                "the function of references(...) for " + kind + " has failed: ", why.toString(), why, WATCH_FAILED);
     }
 
     /** A resource names an object of which the operator cannot know whether it exists. */
     static UndecodableException ofReference(String object, String problem) {
-        return new UndecodableException(object + " cannot be read: ", problem, null, true);
+        return new UndecodableException(object + " cannot be read: ", problem, null, WATCH_FAILED);
     }
 
-    private UndecodableException(String subject, String detail, @Nullable Throwable why, boolean watchFailed) {
+    private UndecodableException(String subject, String detail, @Nullable Throwable why, String reason) {
         super(subject + detail, why);
         this.subject = subject;
-        this.watchFailed = watchFailed;
+        this.reason = reason;
     }
 
     /** The beginning of the message, which is the same for each such failure of the object. */
@@ -44,8 +50,8 @@ public final class UndecodableException extends RuntimeException {
         return subject;
     }
 
-    /** Tells whether the object could be read, and a predicate or mapper has failed on it. */
-    public boolean watchFailed() {
-        return watchFailed;
+    /** The reason for the condition {@code Reconciled}. */
+    public String reason() {
+        return reason;
     }
 }

@@ -87,12 +87,16 @@ final class UnreadableObject {
         return namespace.isEmpty() || resource.namespace().isEmpty() || namespace.equals(resource.namespace());
     }
 
-    /** A former process could still ask the predicate or the mapper. This can only keep a failure, never cause a write. */
+    /**
+     * A former process could still ask the predicate or the mapper. This can only keep a failure, never cause a write. The reason tells
+     * the cause; a condition has no field but the message to name the object.
+     */
     private boolean isReportedIn(JsonObject resource) {
         long generation = Json.number(0, resource, "metadata", "generation");
         return Json.objects(resource, "status", "conditions").stream()
                 .anyMatch(condition -> Json.text(condition, "type").equals("Reconciled")
                         && Json.number(0, condition, "observedGeneration") == generation
+                        && Json.text(condition, "reason").equals(problem.reason())
                         && Json.text(condition, "message").contains(problem.subject()));
     }
 

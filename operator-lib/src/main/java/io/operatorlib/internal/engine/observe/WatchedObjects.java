@@ -100,7 +100,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         return unreadable.size();
     }
 
-    /** Why objects beside a resource cannot be read. The condition is read back, so it must not name them as a failure would. */
+    /** Why objects beside a resource cannot be read. */
     Stream<String> unreadableBeside(ResourceKey resource) {
         return unreadable.values().stream()
                 .filter(object -> object.isBeside(resource))

@@ -6,9 +6,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
-import io.operatorlib.Outcome;
 import io.operatorlib.Step;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -205,7 +203,7 @@ final class WorkloadApplier<S, T> {
 
     /** With another selector, the successor would not adopt the pods, and could not create its own under their names. */
     private static boolean needsReplacement(ApiException e, DesiredObject desired, JsonObject live, Meta resource) {
-        return FailureCauses.of("", e.reason(), e.status()) == Outcome.Cause.IMMUTABLE
+        return e.immutable()
                 && !resource.deleting()
                 // the apply was sent, so the resource owns the StatefulSet or may adopt it
                 && Owners.include(desired.json(), resource.uid())

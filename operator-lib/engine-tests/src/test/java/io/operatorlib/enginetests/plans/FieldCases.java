@@ -83,6 +83,33 @@ interface FieldCases {
     }
 
     @Test
+    default void aRestartWritesNoWorkloadWithZeroValuesThatTheServerOmits() {
+        var pods = Codec.SHARED.decode(V1PodTemplateSpec.class, Workshop.json("""
+                {spec:{hostNetwork:false,hostPID:false,hostIPC:false,volumes:[{name:data,emptyDir:{}}],
+                  containers:[{name:app,image:app,env:[{name:OPTIONS,value:''}],
+                    volumeMounts:[{name:data,mountPath:'/data',readOnly:false,subPath:''}],
+                    readinessProbe:{tcpSocket:{port:80},initialDelaySeconds:0}}]}}
+                """));
+        var controller = Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            var server = Resources.deployment(seen.ownedMeta("a"), Map.of("app", "a"), 1, pods);
+            server.getSpec().paused(false).minReadySeconds(0);
+            return Plan.of(Status.of("")).apply(server);
+        });
+        shop().start(controller);
+        shop().declare("a", "before");
+        shop().stop();
+        shop().start(controller);
+        shop().declare("a", "after");
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+        assertThat(shop().writes("deployments/a")).isOne();
+
+        shop().patch(Workshop.DEPLOYMENTS, "a", "{spec:{paused:true}}");
+        shop().await(
+                        "the drift is repaired",
+                        () -> !Json.flag(shop().get(Workshop.DEPLOYMENTS, "a"), "spec", "paused"));
+    }
+
+    @Test
     default void aPlanCanApplyAnObjectAndLabelIt() {
         shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
             var plan = Plan.of(Status.of("")).apply(keys(seen));

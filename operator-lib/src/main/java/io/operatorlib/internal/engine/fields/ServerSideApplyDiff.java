@@ -42,6 +42,18 @@ public final class ServerSideApplyDiff {
              "spec": {"volumeMode": "Filesystem"}}
             """);
 
+    /**
+     * Common values that the server records as applied, but leaves out of the object. Other fields may mean something else when they are
+     * missing, as {@code hostUsers} does.
+     */
+    private static final JsonObject OMITTED = Json.parse("""
+            {"[]": {"value": "", "readOnly": false, "subPath": ""},
+             "spec": {"hostNetwork": false, "hostPID": false, "hostIPC": false, "paused": false, "minReadySeconds": 0},
+             "startupProbe": {"initialDelaySeconds": 0},
+             "readinessProbe": {"initialDelaySeconds": 0},
+             "livenessProbe": {"initialDelaySeconds": 0}}
+            """);
+
     /** A position in the object: the name of the member and that of its parent. */
     private record Path(boolean builtIn, String parent, String name, int depth) {
         Path to(String member) {
@@ -58,6 +70,10 @@ public final class ServerSideApplyDiff {
 
         boolean hasDefault(JsonElement value) {
             return builtIn && Json.equal(Json.object(DEFAULTS, parent).get(name), value);
+        }
+
+        boolean omits(JsonElement value) {
+            return builtIn && Json.equal(Json.object(OMITTED, parent).get(name), value);
         }
 
         boolean quantity() {
@@ -80,7 +96,7 @@ public final class ServerSideApplyDiff {
 
     private static boolean matches(Path path, JsonElement desired, @Nullable JsonElement live, JsonObject fields) {
         if (live == null) {
-            return false;
+            return path.omits(desired);
         }
         if (ManagedFields.leaf(fields)) {
             return same(path, desired, live);

@@ -62,6 +62,19 @@ class ServerSideApplyDiffTest {
     }
 
     @Test
+    void acceptsAMissingFieldOnlyIfThatMeansItsDesiredValue() {
+        assertThat(testWithOmitted("hostNetwork", false)).isTrue();
+        assertThat(testWithOmitted("hostNetwork", true)).isFalse();
+        assertThat(testWithOmitted("hostUsers", false)).isFalse();
+    }
+
+    private static boolean testWithOmitted(String field, boolean value) {
+        return test(
+                LIVE.replace("\"f:spec\":{", "\"f:spec\":{\"f:" + field + "\":{},"),
+                DESIRED.replace("\"spec\":{", "\"spec\":{" + field + ":" + value + ","));
+    }
+
+    @Test
     void saysNoWhereAValueDiffers() {
         assertThat(test(LIVE.replace("\"web:1\"", "\"web:2\""), DESIRED)).isFalse();
         assertThat(test(LIVE.replace("[\"run\",\"fast\"]", "[\"run\"]"), DESIRED))

@@ -38,6 +38,11 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
                     .forEach(request -> lines.add("  not supported by the test cluster: " + request));
             run.activity().refused().forEach(request -> lines.add("  always refused: " + request));
         });
+        if (!results.run().renamesChecked()) {
+            lines.add(
+                    "Not checked: renamed Secrets, because today's release could not play the scenario on a new cluster."
+                            + " Run it without upgrade to see why.");
+        }
         if (upgrade.sameManifests()) {
             lines.add("Not checked: changes of manifests, because upgrade.from has no install or setup of its own.");
         }

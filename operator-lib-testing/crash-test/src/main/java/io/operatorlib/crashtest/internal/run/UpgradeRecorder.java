@@ -4,12 +4,15 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crashtest.internal.cluster.ClusterClient;
 import io.operatorlib.crashtest.internal.install.Replacement;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
+import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiserver.Call;
+import io.operatorlib.testing.internal.state.Glob;
 import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.upgrade.Disruption;
+import io.operatorlib.testing.internal.upgrade.RenamedSecrets;
 import io.operatorlib.testing.internal.upgrade.UpgradeComparison;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,6 +42,7 @@ final class UpgradeRecorder {
     private final Set<JsonObject> states = new LinkedHashSet<>();
     private final Map<String, List<Disruption>> refusedCrds = new TreeMap<>();
     private List<JsonObject> before = List.of();
+    private List<JsonObject> after = List.of();
     private String gap = "";
     private volatile boolean reacted;
 
@@ -121,13 +125,25 @@ final class UpgradeRecorder {
             throw new CannotTestException(gap);
         }
         cluster.rediscover();
-        List<JsonObject> after = cluster.allObjects();
+        after = cluster.allObjects();
         states.addAll(after);
         return Stream.concat(
                         refusedCrds.values().stream().flatMap(List::stream),
                         UpgradeComparison.compare(selectCompared(before), selectCompared(states), selectCompared(after))
                                 .stream())
                 .toList();
+    }
+
+    /** @param writes of both releases; other Secrets are the user's */
+    synchronized RenamedSecrets compareSecrets(List<Write> writes) {
+        Predicate<JsonObject> generated = object -> Json.text(object, "kind").equals("Secret")
+                && writes.stream()
+                        .anyMatch(write -> write.resource().equals("secrets")
+                                && Glob.matches(write.name(), Json.key(object).name()));
+        return new RenamedSecrets(
+                selectCompared(before),
+                selectCompared(after),
+                object -> generated.test(object) ? Json.object(object, "data").keySet() : Set.of());
     }
 
     private List<JsonObject> selectCompared(Collection<JsonObject> objects) {

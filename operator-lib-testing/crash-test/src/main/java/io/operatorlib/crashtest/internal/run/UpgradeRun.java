@@ -10,6 +10,7 @@ import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import io.operatorlib.testing.internal.upgrade.ExpectedDisruptions;
+import io.operatorlib.testing.internal.upgrade.RenamedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> The earlier release plays its steps, and is killed. Today's is installed over it, plays its own steps, and
  * gets the patience for its timers. All that happens from the kill on is compared, because some operators leave a resource
- * alone until its next edit.
+ * alone until its next edit. If a Secret may have been renamed, today's release also plays the earlier steps on a new cluster.
  *
  * <p><b>Guarantees.</b> However the run ends, its processes are killed and its files are deleted.
  */
@@ -43,6 +45,7 @@ public final class UpgradeRun {
      *
      * @param today null if today's release did not play its steps
      * @param reacted whether today's release changed an object in its steps
+     * @param renamesChecked false if a Secret may have been renamed, and the run that would tell has failed
      * @param invalid the updates of single objects that stayed invalid, and only for today's release
      * @param compared the number of objects of each kind that the earlier release left
      * @param obstacle why the run could not go on, or empty
@@ -51,6 +54,7 @@ public final class UpgradeRun {
             RunResult earlier,
             @Nullable RunResult today,
             boolean reacted,
+            boolean renamesChecked,
             List<Disruption> disruptions,
             List<FailedRequest> invalid,
             Map<String, Long> compared,
@@ -100,10 +104,17 @@ public final class UpgradeRun {
                     obstacle = "today's release: " + e.getMessage();
                 }
             }
+            boolean renamesChecked = true;
+            if (todaysRun != null && !todaysRun.crashLoop()) {
+                renamesChecked = checkRenames(
+                        recorder.compareSecrets(Stream.concat(first.writes().stream(), todaysRun.writes().stream())
+                                .toList()));
+            }
             return new Result(
                     first,
                     todaysRun,
                     recorder.reacted(),
+                    renamesChecked,
                     List.copyOf(disruptions),
                     invalidToday.notIn(invalidEarlier),
                     recorder.countKinds(),
@@ -123,12 +134,34 @@ public final class UpgradeRun {
             var traffic = new Traffic();
             traffic.record(testbed.proxy());
             invalidEarlier.record(testbed.proxy());
-            var plan = RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), step -> false);
-            RunResult run = Run.playOn(testbed, traffic, earlier, plan, cancelled);
+            RunResult run = Run.playOn(testbed, traffic, earlier, planEarlierSteps(), cancelled);
             recorder.begin(); // while its conversion webhook still answers
             testbed.operator().kill();
             traffic.leases().forEach(cluster.client()::deleteLease);
             return run;
+        }
+    }
+
+    private RunPlan planEarlierSteps() {
+        return RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), step -> false);
+    }
+
+    /** Returns false if today's release cannot play the earlier steps, as when their API version is no longer served. */
+    private boolean checkRenames(RenamedSecrets renames) throws IOException, InterruptedException {
+        if (!renames.arePossible()) {
+            return true;
+        }
+        progress.accept("Today's release plays the scenario on a new cluster, to tell renamed Secrets from added ones");
+        try {
+            RunResult fresh = Run.play(today.withSteps(earlier.steps()), planEarlierSteps(), cancelled);
+            if (!fresh.obstacle().isEmpty() || fresh.crashLoop()) {
+                return false;
+            }
+            disruptions.addAll(
+                    renames.find(fresh.snapshots().get(fresh.lastStep()).objects()));
+            return true;
+        } catch (CannotTestException | ApiException notInstalled) {
+            return false;
         }
     }
 

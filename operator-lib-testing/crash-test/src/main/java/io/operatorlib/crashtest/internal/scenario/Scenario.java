@@ -38,6 +38,11 @@ public record Scenario(
      */
     public record Waits(Duration quiet, Duration patience, Duration timeout) {}
 
+    public Scenario withSteps(List<Step> others) {
+        return new Scenario(
+                launch, others, containers, faults, pairs, repeat, attempts, known, ignored, waits, parallel, assets);
+    }
+
     /** For example {@code step 1 (apply db.yaml)}. */
     public String describe(int number) {
         if (number == 0) {

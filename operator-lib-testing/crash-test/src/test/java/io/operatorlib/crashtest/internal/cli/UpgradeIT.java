@@ -72,6 +72,32 @@ class UpgradeIT {
     }
 
     @Test
+    void aRenamedSecretFailsAlthoughTheOldOneStaysAndNoPodNamesIt() throws IOException {
+        edit("tiny.py", "new.py", "\"login\"", "\"admin\"");
+        edit("tiny.py, shop, v2", "new.py, shop, v2");
+
+        run().ends(1, "1. changed Secret default/login: data.password", "default/admin/password");
+    }
+
+    @Test
+    void anAddedSecretPassesAlthoughASecretOfTheEarlierSetupIsLeft() throws IOException {
+        edit(
+                "tiny.py",
+                "new.py",
+                "stringData=login)",
+                "stringData=login); ensure(NS + '/secrets', 'extra', stringData=login)");
+        edit("tiny.py, shop, v2", "new.py, shop, v2");
+        Files.writeString(
+                folder.resolve("license.yaml"),
+                "{apiVersion: v1, kind: Secret, metadata: {name: license}, stringData: {key: abc}}");
+        edit("from:", "from:\n    setup: [crd.yaml, license.yaml]");
+
+        assertThat(run().ends(0, "passed").reports().resolve("report.txt"))
+                .content()
+                .doesNotContain("renamed");
+    }
+
+    @Test
     void aCrdThatDropsTheStoredVersionIsRefused() throws IOException {
         edit("crd.yaml", "new-crd.yaml", "name: v1", "name: v2");
         edit("[crd.yaml]", "[new-crd.yaml]");

@@ -116,6 +116,7 @@ class UpgradeTest {
                         run(1, List.of()),
                         run(stepOfWrite, refused, symptoms),
                         stepOfWrite > 0,
+                        true,
                         List.of(changed),
                         List.of(),
                         Map.of(),

@@ -152,7 +152,7 @@ public final class UpgradeRun {
             problems.addAll(crds.applyRefused());
             problems.addAll(finish(record));
             found.addAll(UpgradeComparison.compare(record.objects(), changes, state.objects()));
-            found.addAll(RenamedSecrets.find(record.objects(), state.objects(), fresh));
+            found.addAll(new RenamedSecrets(record.objects(), state.objects(), StandIns::generatedKeys).find(fresh));
             expected.unmet(found).forEach(pattern -> problems.add("expected, but did not occur: " + pattern));
         }
         List<Disruption> unexpected = expected.unexpected(found);

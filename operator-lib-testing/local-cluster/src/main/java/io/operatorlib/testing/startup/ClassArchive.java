@@ -109,10 +109,19 @@ public final class ClassArchive {
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
         write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
-        Subprocess.Result dump =
-                new Subprocess(Subprocess.JAVA, "@archive.args").in(folder).run(DUMP_DEADLINE);
-        if (dump.exitCode() != 0) {
-            throw new IllegalStateException("the JVM could not write the archive:\n" + dump.output());
+        dump(folder);
+    }
+
+    private static void dump(Path folder) throws IOException {
+        Path log = Files.createTempFile("class-archive", ".log");
+        log.toFile().deleteOnExit();
+        Process jvm = new Subprocess(Subprocess.JAVA, "@archive.args")
+                .in(folder)
+                .log(log)
+                .start();
+        Subprocess.killAtShutdown(jvm);
+        if (!Subprocess.awaitExit(jvm, DUMP_DEADLINE) || jvm.exitValue() != 0) {
+            throw new IllegalStateException("the JVM could not write the archive:\n" + Subprocess.readLog(log));
         }
     }
 

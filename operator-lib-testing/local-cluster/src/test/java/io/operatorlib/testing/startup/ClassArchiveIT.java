@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
@@ -150,6 +151,31 @@ class ClassArchiveIT {
                 operator.destroyForcibly();
             }
         }
+    }
+
+    @Test
+    void sigtermWhileTheArchiveIsWrittenLeavesNeitherAJvmNorATemporaryFile(@TempDir Path temporary) throws IOException {
+        copyJars();
+        try (var archive = Command.java(ClassArchive.class, "-Djava.io.tmpdir=" + temporary)
+                .with(app, Notes.class.getName(), manifest)
+                .start()) {
+            archive.await(() -> Files.exists(app.resolve("operator.args"))
+                    && archive.process().children().anyMatch(ClassArchiveIT::hasWorked));
+            List<ProcessHandle> children = archive.process().children().toList();
+
+            archive.terminate().awaitExit();
+
+            assertThat(children).noneMatch(ProcessHandle::isAlive);
+            assertThat(temporary).isEmptyDirectory();
+        }
+    }
+
+    /** By then, its parent has learned that it has started. */
+    private static boolean hasWorked(ProcessHandle process) {
+        return process.info()
+                .totalCpuDuration()
+                .filter(time -> time.toMillis() > 300)
+                .isPresent();
     }
 
     @Test

@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * must not have compacted the revision. Rules see a protobuf body as ISO 8859-1 text, one character for each byte.
  */
 public final class ApiProxy implements AutoCloseable {
+    static final String USER = "through-proxy";
+
     private final Rules rules = new Rules();
     private final Scheduler scheduler = new RealScheduler();
     private final Upstream server;
@@ -96,7 +98,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** A kubeconfig for a program that is to act with the credentials that the proxy was given. */
     public String kubeconfig() {
-        return endpoint.kubeconfig("through-proxy", List.of());
+        return endpoint.kubeconfig(USER, List.of());
     }
 
     /** A kubeconfig for a program that has its own token for the API server. */

@@ -13,7 +13,9 @@ import io.operatorlib.testing.internal.RootLogLevel;
 import io.operatorlib.testing.internal.ShellWords;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +89,26 @@ public final class ApiProxyMain {
                             "the cluster's kubeconfig " + output + " would be overwritten: name another file to write");
                 }
             }
+            if (podKubeconfig != null
+                    && podKubeconfig
+                            .toAbsolutePath()
+                            .normalize()
+                            .equals(proxied.toAbsolutePath().normalize())) {
+                throw new IllegalArgumentException("--pod-kubeconfig needs a file of its own, not " + proxied);
+            }
+            if (leadsThroughProxy(kubeconfig) && proxied.toFile().length() > 0 && !leadsThroughProxy(proxied)) {
+                throw new IllegalArgumentException(kubeconfig + " was written by a proxy, and " + proxied
+                        + " would be overwritten: give the cluster's kubeconfig first");
+            }
+        }
+
+        private static boolean leadsThroughProxy(Path file) throws IOException {
+            if (!Files.isRegularFile(file)) {
+                return false; // a pipe can be read only once
+            }
+            try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                return lines.anyMatch(line -> line.contains(ApiProxy.USER));
+            }
         }
 
         boolean concerns(Call call) {
@@ -117,6 +139,9 @@ public final class ApiProxyMain {
                     + ShellWords.quote(settings.proxied.toAbsolutePath().toString()) + " leads through the proxy");
             injectFaults(
                     fault -> fault.begin(proxy, settings::concerns)::end, settings, new RealScheduler(), System.out);
+        } catch (UncheckedIOException e) {
+            System.err.println(e.getMessage() + ": " + e.getCause());
+            System.exit(1);
         }
     }
 
@@ -130,6 +155,9 @@ public final class ApiProxyMain {
         Duration whole = settings.duration == null ? ChronoUnit.FOREVER.getDuration() : settings.duration;
         Supplier<Duration> left = () -> max(Duration.ZERO, whole.minusNanos(scheduler.nanoTime() - begin));
         scheduler.sleep(min(settings.every, left.get()));
+        if (left.get().isZero()) {
+            out.println("No fault was injected: make --for longer than --every, which is " + settings.every + ".");
+        }
         while (!left.get().isZero()) {
             var fault = all.get(random.nextInt(all.size()));
             long millis = random.nextLong(settings.longest.toMillis() / 4, settings.longest.toMillis() + 1);

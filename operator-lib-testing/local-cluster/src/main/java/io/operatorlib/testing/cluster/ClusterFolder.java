@@ -35,6 +35,9 @@ final class ClusterFolder implements AutoCloseable {
      * @throws IllegalStateException if a cluster runs in it, or if files of the user would be deleted
      */
     static ClusterFolder lock(Path folder) throws IOException {
+        if (Files.isRegularFile(folder)) {
+            throw new IllegalStateException(folder + " is no folder: name another with --folder");
+        }
         // clusters of earlier releases have no lock file
         boolean ofCluster =
                 Files.exists(folder.resolve(LOCK)) || Files.isRegularFile(folder.resolve(IMAGES + "/httpd"));

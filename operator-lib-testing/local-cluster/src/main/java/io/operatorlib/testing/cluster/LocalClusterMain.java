@@ -9,6 +9,7 @@ import io.operatorlib.testing.internal.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -140,6 +141,11 @@ public final class LocalClusterMain {
         try {
             cluster = start(options, folder);
             cluster.node().simulatedContainers().readyAfter(given.readyAfter);
+        } catch (UncheckedIOException e) {
+            folder.close();
+            System.err.println(e.getMessage() + ": " + e.getCause());
+            System.exit(1);
+            return;
         } catch (IOException | RuntimeException e) {
             folder.close();
             throw e;

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.internal.CommandLines;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +23,15 @@ class ApiProxyMainTest {
     @CsvSource({
         "./config ././config, would be overwritten",
         "./config ./proxied --pod-kubeconfig ./config, would be overwritten",
+        "./earlier ./config, give the cluster's kubeconfig first",
+        "./config ./proxied --pod-kubeconfig ././proxied, --pod-kubeconfig needs a file of its own",
         "./config ./proxied --for 5m, '5m is no duration, such as PT10S'",
         "./config ./proxied --longest=-PT1S, -PT1S is negative",
         "./missing ./proxied, there is no file"
     })
     void aWrongArgumentIsRefusedWithItsReason(String line, String message, @TempDir Path folder) throws IOException {
-        Files.createFile(folder.resolve("config"));
+        Files.writeString(folder.resolve("earlier"), "users: [name: \"through-proxy\"]");
+        Files.writeString(folder.resolve("config"), "users: [name: admin]");
         String[] arguments = Stream.of(line.split(" "))
                 .map(word -> word.startsWith(".") ? folder.resolve(word).toString() : word)
                 .toArray(String[]::new);
@@ -43,12 +47,15 @@ class ApiProxyMainTest {
     void theRunEndsOnTimeBeforeDuringAndAfterAFault(Duration time, int faults) throws InterruptedException {
         var settings = CommandLines.parse(new ApiProxyMain.Settings(), "config", "proxied", "--for=" + time);
         var ended = new ArrayList<ApiFaultKind>();
+        var printed = new ByteArrayOutputStream();
         try (var sim = Sim.seeded(1);
-                var out = new PrintStream(OutputStream.nullOutputStream())) {
+                var out = new PrintStream(printed)) {
             ApiProxyMain.injectFaults(fault -> () -> ended.add(fault), settings, sim.scheduler(), out);
 
             assertThat(sim.elapsed()).isEqualTo(time);
             assertThat(ended).hasSize(faults);
+            assertThat(printed.toString(StandardCharsets.UTF_8).contains("No fault"))
+                    .isEqualTo(faults == 0);
         }
     }
 }

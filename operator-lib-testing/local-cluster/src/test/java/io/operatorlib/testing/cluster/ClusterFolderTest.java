@@ -19,6 +19,13 @@ class ClusterFolderTest {
     }
 
     @Test
+    void aFileIsRefusedAsTheFolder() throws IOException {
+        Path file = write("notes.txt");
+
+        assertThatThrownBy(() -> ClusterFolder.lock(file)).hasMessageContaining("is no folder");
+    }
+
+    @Test
     void aSecondClusterIsRefusedUntilTheFirstHasEnded() throws IOException {
         try (var first = ClusterFolder.lock(folder)) {
             write("images/httpd");

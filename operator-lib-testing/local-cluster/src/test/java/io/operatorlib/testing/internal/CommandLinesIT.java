@@ -2,9 +2,18 @@ package io.operatorlib.testing.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiproxy.ApiProxyMain;
+import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.LocalClusterMain;
 import io.operatorlib.testing.startup.ClassArchive;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
@@ -24,5 +33,33 @@ class CommandLinesIT {
         assertThat(Command.of(Checkout.file(script), "--help").run().successful())
                 .contains("./" + script);
         Command.of(Checkout.file(script), "--unknown").run().expect(2);
+    }
+
+    @Test
+    void theLocalClusterReportsATakenPortWithoutAStackTrace() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(Command.java(LocalClusterMain.class)
+                            .with("--simulated-image=*", "--port", taken.getLocalPort())
+                            .run()
+                            .expect(1))
+                    .contains("cannot listen on")
+                    .doesNotContain("\tat ");
+        }
+    }
+
+    @Test
+    void theProxyReportsAMissingFolderWithoutAStackTrace(@TempDir Path folder) throws IOException {
+        var scheduler = new RealScheduler();
+        try (var https =
+                ApiServerHttps.start(ApiServer.create(scheduler), scheduler, ApiServerHttps.Listen.loopback())) {
+            https.writeKubeconfig(folder.resolve("config"));
+
+            assertThat(Command.java(ApiProxyMain.class)
+                            .with(folder.resolve("config"), folder.resolve("missing/proxied"), "--for=PT0S")
+                            .run()
+                            .expect(1))
+                    .contains("cannot write")
+                    .doesNotContain("\tat ");
+        }
     }
 }

@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last request of each kind that the operator has accepted, and what is left to do for it. It is stored as JSON in an
  * annotation of the bootstrap record before anything is done for a request. The kubectl plugin reads it too.
  *
  * @param accepted by the name of the field in {@code spec.maintenance.requests}
+ * @param refused the times in the spec that are refused or have no effect, as written, by the same names; null if there are none
  */
-record RequestRecord(Map<String, Accepted> accepted) {
+record RequestRecord(
+        Map<String, Accepted> accepted, @Nullable Map<String, String> refused) {
     static final String ANNOTATION = EtcdCluster.GROUP + "/requests";
 
     private static final Gson GSON = new Gson();
@@ -30,7 +33,7 @@ record RequestRecord(Map<String, Accepted> accepted) {
     static RequestRecord of(Observed<?, ?> seen) {
         return DefragmentationRecord.annotation(seen, ANNOTATION)
                 .map(json -> GSON.fromJson(json, RequestRecord.class))
-                .orElseGet(() -> new RequestRecord(Map.of()));
+                .orElseGet(() -> new RequestRecord(Map.of(), null));
     }
 
     Optional<Accepted> last(Request request) {
@@ -47,7 +50,11 @@ record RequestRecord(Map<String, Accepted> accepted) {
     RequestRecord with(Request request, String value, List<String> subjects) {
         var all = new TreeMap<>(accepted);
         all.put(request.field(), new Accepted(value, subjects));
-        return new RequestRecord(all);
+        return new RequestRecord(all, refused);
+    }
+
+    RequestRecord withRefused(Map<String, String> times) {
+        return new RequestRecord(accepted, times.isEmpty() ? null : times);
     }
 
     /** A merge patch that stores it. */

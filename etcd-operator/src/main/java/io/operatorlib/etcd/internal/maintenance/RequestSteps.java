@@ -17,8 +17,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Accepts the requests of the spec, and reports on them.
@@ -49,6 +51,7 @@ final class RequestSteps {
     private final RequestRecord stored;
     private final DefragmentationRecord defragmentations;
     private final List<String> reports = new ArrayList<>();
+    private final Map<String, String> refused = new TreeMap<>();
     private RequestRecord record;
     private Plan<ClusterStatus> plan = Plan.withoutStatus();
     private Contribution proposed = Contribution.NONE;
@@ -77,8 +80,11 @@ final class RequestSteps {
     Contribution propose() {
         for (Request request : Request.values()) {
             cancelIfRemoved(request);
-            request.problem(seen.spec()).ifPresent(why -> report(State.Refused, why));
+            request.problem(seen.spec()).ifPresent(why -> refuse(request, State.Refused, why));
             request.value(seen.spec()).ifPresent(value -> follow(request, value));
+        }
+        if (cluster.isPresent()) {
+            record = record.withRefused(refused);
         }
         if (!record.equals(stored)) {
             plan = plan.patch(view.map(), record.stored());
@@ -115,10 +121,13 @@ final class RequestSteps {
         } else if (last.equals(Optional.of(value)) && request != Request.REPLACE) {
             report(State.Completed, name + " has ended");
         } else if (time.filter(at -> !at.isAfter(created)).isPresent()) {
-            report(State.Completed, name + " has no effect, because the EtcdCluster was created later");
+            refuse(request, State.Completed, name + " has no effect, because the EtcdCluster was created later");
         } else if (time.isPresent()
                 && last.filter(at -> Instant.parse(at).isAfter(time.get())).isPresent()) {
-            report(State.Completed, name + " has no effect, because the last request was for " + last.orElseThrow());
+            refuse(
+                    request,
+                    State.Completed,
+                    name + " has no effect, because the last request was for " + last.orElseThrow());
         } else if (time.filter(seen.now()::isBefore).isPresent()) {
             plan = plan.and(view.requeueAt(
                     Collections.min(List.of(time.get(), seen.now().plus(CLOCK_CHECK)))));
@@ -162,7 +171,7 @@ final class RequestSteps {
         String name = name(request, value);
         var refusal = request == Request.MOVE_LEADER ? noSuccessor(known) : Optional.<String>empty();
         if (refusal.isPresent()) {
-            report(State.Refused, name + refusal.get());
+            refuse(request, State.Refused, name + refusal.get());
             plan = plan.warningEvent("RequestRefused", name + refusal.get());
             return;
         }
@@ -260,6 +269,11 @@ final class RequestSteps {
 
     private static String name(Request request, String value) {
         return request.field() + " " + value;
+    }
+
+    private void refuse(Request request, State of, String text) {
+        refused.put(request.field(), request.text(seen.spec()).orElseThrow());
+        report(of, text);
     }
 
     private void report(State of, String text) {

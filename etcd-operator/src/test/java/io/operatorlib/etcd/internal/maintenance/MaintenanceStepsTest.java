@@ -352,6 +352,23 @@ final class MaintenanceStepsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2029-01-01T01:00:00+01:00, db-b", "2030-02-30T00:00:00Z, db-b", "2030-01-01T00:00:00Z, db-x"})
+    void aRefusedRequestIsRecordedAsWrittenUntilItIsCorrected(String time, String member) {
+        String request = ",'maintenance':{'requests':{'moveLeaderAt':'%s','moveLeaderTo':'%s'}}";
+        var cluster = cluster(request.formatted(time, member), 1, 1);
+        var record = cluster.maps.get(0).getMetadata();
+
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(record.getAnnotations().get(RequestRecord.ANNOTATION))
+                .contains("\"refused\":{\"moveLeaderAt\":\"" + time);
+
+        cluster.edited(spec(request.formatted("2030-01-01T00:00:00Z", "db-b")));
+        assertThat(action(cluster)).startsWith("MoveLeader");
+        assertThat(record.getAnnotations().get(RequestRecord.ANNOTATION)).doesNotContain("refused");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'restartAt':'2030-01-01T00:00:00Z' | null
             'replaceMember':'db-b'             | null

@@ -29,7 +29,7 @@ abstract class RequestCommand extends ChangeCommand {
 
     private final String field;
 
-    /** The ConfigMap in which the operator stores the requests that it has accepted. Later releases keep its format. */
+    /** The ConfigMap in which the operator stores the requests that it has accepted or refused. Later releases keep its format. */
     private Doc record = Doc.NONE;
 
     RequestCommand(Plugin plugin, String field) {
@@ -106,7 +106,8 @@ abstract class RequestCommand extends ChangeCommand {
                 "patch", "etcd", cluster.name(), "--type=merge", "-p", removal().toString());
         String goesOn = "The request goes on.\n  Follow it: " + kubectl.suggest("etcd", "status", cluster.name())
                 + "\n  Cancel the rest: " + cancel;
-        if (!present.has(field) || findState(cluster) != State.OPEN) {
+        // operators before 0.2.0 record no refusals
+        if (!present.has(field) || hasCompletedAll(cluster) || findState(cluster) != State.OPEN) {
             var patch =
                     Doc.NONE.with("metadata.uid", cluster.text("metadata.uid")).with(REQUESTS, request(cluster, now));
             return follow(kubectl, submit(() -> kubectl.patch(Resources.CLUSTERS, cluster.name(), patch), goesOn));
@@ -129,6 +130,7 @@ abstract class RequestCommand extends ChangeCommand {
         var time = Collections.max(List.of(
                 now,
                 cluster.at(REQUESTS).time(field).plusSeconds(1),
+                findRecorded("accepted").time("value").plusSeconds(1),
                 cluster.time("metadata.creationTimestamp").plusSeconds(1)));
         return subject().has(field)
                 ? subject()
@@ -202,12 +204,16 @@ abstract class RequestCommand extends ChangeCommand {
         return kubectl.get("configmaps", cluster.name() + "-latch");
     }
 
-    /** The reason of the condition sums up all requests, so only the record tells the state of one. */
-    private State findState(Doc cluster) {
-        var accepted = Doc.parse(record.at("metadata.annotations")
+    private Doc findRecorded(String verdict) {
+        return Doc.parse(record.at("metadata.annotations")
                         .field(Resources.GROUP + "/requests")
                         .text())
-                .at("accepted." + field);
+                .at(verdict + "." + field);
+    }
+
+    /** The reason of the condition sums up all requests, so only the record tells the state of one. */
+    private State findState(Doc cluster) {
+        var accepted = findRecorded("accepted");
         boolean ended = accepted.list("subjects").isEmpty();
         if (this instanceof Replace) {
             String member = cluster.at(REQUESTS).text(field);
@@ -215,22 +221,18 @@ abstract class RequestCommand extends ChangeCommand {
             boolean replaced = accepted.is("value", member)
                     && ended
                     && !Resources.listVoters(cluster).contains(member);
-            return replaced || hasReason(cluster, "Completed") ? State.DONE : State.OPEN;
+            return replaced || hasCompletedAll(cluster) ? State.DONE : State.OPEN;
         }
-        var time = cluster.at(REQUESTS).time(field);
-        if (!time.isAfter(cluster.time("metadata.creationTimestamp")) || time.isBefore(accepted.time("value"))) {
+        var requests = cluster.at(REQUESTS);
+        if (requests.text(field).equals(findRecorded("refused").text())) {
             return State.REFUSED;
         }
-        if (time.equals(accepted.time("value"))) {
-            return ended ? State.DONE : State.OPEN;
-        }
-        // no other request with a valid time is ever refused
-        return this instanceof MoveLeader && hasReason(cluster, "Refused") ? State.REFUSED : State.OPEN;
+        return ended && requests.time(field).equals(accepted.time("value")) ? State.DONE : State.OPEN;
     }
 
-    private static boolean hasReason(Doc cluster, String reason) {
+    private static boolean hasCompletedAll(Doc cluster) {
         var condition = cluster.condition(CONDITION);
-        return condition.is("reason", reason)
+        return condition.is("reason", "Completed")
                 && condition.number("observedGeneration") == cluster.number("metadata.generation");
     }
 

@@ -38,6 +38,15 @@ class ChangeCommandTest {
         host.report(DB, "RequestsCompleted", reason.equals("Completed"), reason, "the operator's words");
     }
 
+    private void refuse(String field) {
+        var record = Doc.NONE.with("refused." + field, host.get(DB).text("spec.maintenance.requests." + field));
+        host.set(
+                "configmaps/db-latch",
+                "metadata.annotations",
+                Map.of(Resources.GROUP + "/requests", record.toString()));
+        host.report(DB, "RequestsCompleted", false, "Refused", "the operator's words");
+    }
+
     private void pressCtrlC() {
         host.onSleep = () -> {
             throw new Interruption();
@@ -220,6 +229,7 @@ class ChangeCommandTest {
         host.onSleep.run();
         assertThat(host.expect(1, "restart db --timeout 10s")).contains("timed out", "\"restartAt\":null");
 
+        accept("InProgress", "restartAt", "2030-06-01T00:00:00Z");
         host.onSleep = () -> accept("Scheduled", "restartAt", "2030-12-24T12:00:00Z");
         assertThat(host.expect(0, "restart db")).contains("already under way", "Done");
     }
@@ -229,14 +239,43 @@ class ChangeCommandTest {
         host.onSleep = () -> accept("Refused", "restartAt", "2030-12-24T12:00:00Z", "a-pod");
 
         assertThat(host.expect(1, "restart db --timeout 10s")).contains("timed out");
+        host.onSleep = () -> refuse("moveLeaderAt");
         assertThat(host.expect(1, "move-leader db")).contains("the operator's words", "withdrawn");
+    }
+
+    @Test
+    void aMoveOfTheLeaderIsNotWithdrawnBecauseAnotherRequestIsRefused() {
+        host.set(DB, RESTART_AT, "2030-02-30T00:00:00Z");
+        host.onSleep = () -> refuse("restartAt");
+
+        assertThat(host.expect(1, "move-leader db --timeout 10s"))
+                .contains("timed out")
+                .doesNotContain("withdrawn");
+    }
+
+    @Test
+    void aRequestIsNotTakenForACancelledOneOfTheSameSecond() {
+        host.onSleep = () -> accept("InProgress", "restartAt", "2030-12-24T12:00:00Z");
+        host.onSleep.run();
+
+        assertThat(host.expect(1, "restart db --timeout 10s")).contains("timed out");
+        assertThat(host.get(DB).text(RESTART_AT)).isEqualTo("2030-12-24T12:00:01Z");
+    }
+
+    @Test
+    void aRequestWithoutEffectIsOverwrittenIfTheOperatorRecordsNoRefusals() {
+        host.set(DB, RESTART_AT, "2029-01-01T00:00:00Z");
+        host.report(DB, "RequestsCompleted", true, "Completed", "the operator's words");
+        host.onSleep = () -> accept("Completed", "restartAt", "2030-12-24T12:00:00Z");
+
+        assertThat(host.expect(0, "restart db")).contains("Done: restartAt 2030-12-24T12:00:00Z");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2029-01-01T00:00:00Z", "2030-05-01T00:00:00Z", "2030-02-30T00:00:00Z"})
     void aRequestWithoutEffectIsOverwritten(String time) {
         host.set(DB, RESTART_AT, time);
-        accept("Scheduled", "restartAt", "2030-06-01T00:00:00Z");
+        refuse("restartAt");
         host.onSleep = () -> accept("Scheduled", "restartAt", "2030-12-24T12:00:00Z");
 
         assertThat(host.expect(0, "restart db")).contains("Done: restartAt 2030-12-24T12:00:00Z");

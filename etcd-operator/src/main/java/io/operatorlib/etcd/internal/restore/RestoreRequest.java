@@ -65,6 +65,9 @@ public record RestoreRequest(
     /** On a request that has been carried out: how to go back. */
     private static final String UNDO = EtcdCluster.GROUP + "/undo";
 
+    /** On a request that has stored a snapshot of the replaced data: its source, in JSON. */
+    private static final String UNDO_SNAPSHOT = EtcdCluster.GROUP + "/undo-snapshot";
+
     /** On a request with a target that has been carried out: the restored state, in JSON. */
     private static final String REACHED = EtcdCluster.GROUP + "/restored-to";
 
@@ -188,6 +191,11 @@ public record RestoreRequest(
         return Optional.ofNullable(annotations.get(UNDO));
     }
 
+    Optional<RestoreSource> findUndoSnapshot() {
+        return Optional.ofNullable(GSON.fromJson(annotations.get(UNDO_SNAPSHOT), RestoreSource.class))
+                .or(() -> undo().flatMap(advice -> Undo.migrateAdvice(advice, source(), cluster)));
+    }
+
     Optional<RestoreStatus.Reached> reached() {
         return Optional.ofNullable(annotations.get(REACHED))
                 .map(json -> GSON.fromJson(json, RestoreStatus.Reached.class));
@@ -246,6 +254,9 @@ public record RestoreRequest(
     <S> Plan<S> finish(Plan<S> plan, Restoration restoration, @Nullable String successor) {
         var ended = new TreeMap<>(Map.of(OUTCOME, Objects.requireNonNull(restoration.source())));
         Optional.ofNullable(restoration.undo()).ifPresent(undo -> ended.put(UNDO, undo.advice()));
+        Optional.ofNullable(restoration.undo())
+                .map(Undo::snapshot)
+                .ifPresent(snapshot -> ended.put(UNDO_SNAPSHOT, GSON.toJson(snapshot)));
         Optional.ofNullable(restoration.reached()).ifPresent(reached -> ended.put(REACHED, GSON.toJson(reached)));
         Optional.ofNullable(successor).ifPresent(name -> ended.put(SUPERSEDED, name));
         return plan.patch(named(), Map.of("metadata", Map.of("annotations", ended)));

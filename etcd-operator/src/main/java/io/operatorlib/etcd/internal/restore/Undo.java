@@ -12,6 +12,8 @@ import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Expiry;
@@ -25,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,13 @@ import org.jspecify.annotations.Nullable;
  * @param advice what to declare, for people
  * @param keepUntil when the old volumes are deleted, as an instant; null if there are none, or if the user deletes them
  * @param corrupt the old members whose data differed from that of the majority; null if an earlier release has replaced them
+ * @param snapshot where the old data is stored; null if it is on the old volumes, or if an earlier release has stored it
  */
 public record Undo(
-        String advice, @Nullable String keepUntil, @Nullable List<String> corrupt) {
+        String advice,
+        @Nullable String keepUntil,
+        @Nullable List<String> corrupt,
+        @Nullable RestoreSource snapshot) {
     /** Long enough to notice a wrong restore on the next working day. */
     private static final Duration KEPT = Duration.ofHours(24);
 
@@ -59,8 +64,6 @@ public record Undo(
 
     private static final String SNAPSHOT = ", snapshot: ";
 
-    private static final Pattern CLAIM = Pattern.compile("volume: [{]claimName: ([^}]+)}");
-
     /** The way back to the present data; empty if it is not kept, or if the cluster does not serve and has no volumes. */
     static Optional<Undo> of(RestoreTarget target, Restoration restoration, RestoreSpec spec, PodView seed) {
         if (!spec.isUndoable()) {
@@ -72,7 +75,17 @@ public record Undo(
                 .filter(target.inventory()::keptOnVolume)
                 .toList();
         if (volumes.isEmpty()) {
-            return bySnapshot(seed, seen.meta().name(), byName + DECLARE + describePlace(restoration));
+            return findStored(seed).map(name -> {
+                var how = SeedRestore.parse(restoration.how());
+                var snapshot = locate(
+                        how.source(), how.undoAccess().encryption(), seen.meta().name(), name);
+                return new Undo(
+                        byName + DECLARE + describePlace(restoration) + ", snapshotOf: " + snapshot.cluster() + SNAPSHOT
+                                + name,
+                        null,
+                        List.of(),
+                        snapshot);
+            });
         }
         String advice = byName
                 + likelyWithData(target, spec)
@@ -85,8 +98,8 @@ public record Undo(
         String until = seen.now().plus(KEPT).truncatedTo(ChronoUnit.SECONDS).toString();
         return Optional.of(
                 restoration.keepsVolumes(seen.spec())
-                        ? new Undo(advice, null, corrupt)
-                        : new Undo("until " + until + ", " + advice, until, corrupt));
+                        ? new Undo(advice, null, corrupt, null)
+                        : new Undo("until " + until + ", " + advice, until, corrupt, null));
     }
 
     /** Old members, the most certain first. For {@link UndoChoice}, the volume of each stands for those of all. */
@@ -119,15 +132,30 @@ public record Undo(
                         Map.of("labels", Map.of(Labels.RETIRED, restoration.request()), "annotations", annotations)));
     }
 
-    /** The name of the snapshot in an advice, which is all that earlier releases have stored of it. */
-    static Optional<String> snapshotIn(String advice) {
+    /** Converts what releases before 0.2.0 have stored: only the advice, which ends with the name of the snapshot. */
+    static Optional<RestoreSource> migrateAdvice(String advice, RestoreSource restored, String cluster) {
         int start = advice.lastIndexOf(SNAPSHOT);
-        return start < 0 ? Optional.empty() : Optional.of(advice.substring(start + SNAPSHOT.length()));
+        return start < 0 || (restored.store() == null && restored.volume() == null)
+                ? Optional.empty()
+                : Optional.of(
+                        locate(restored, restored.encryption(), cluster, advice.substring(start + SNAPSHOT.length())));
     }
 
-    /** The volume claim in an advice. */
-    static Optional<String> claimIn(String advice) {
-        return CLAIM.matcher(advice).results().map(found -> found.group(1)).findFirst();
+    /** A restore stores its snapshot in the place of its source. */
+    private static RestoreSource locate(
+            RestoreSource restored, @Nullable SnapshotEncryption keys, String cluster, String name) {
+        return new RestoreSource(
+                restored.store(),
+                restored.volume(),
+                cluster + Expiry.BEFORE_RESTORE,
+                name,
+                null,
+                restored.serviceAccountName(),
+                null,
+                restored.pod(),
+                null,
+                keys,
+                null);
     }
 
     /** Where a restore stores its snapshot. A volume that the operator has chosen is in no spec, so it is named. */
@@ -142,17 +170,14 @@ public record Undo(
                 : place + ", encryption: {secret: " + source.encryption().secret() + "}";
     }
 
-    /** The way back through the snapshot that a pod has stored; empty if it has stored none. */
-    private static Optional<Undo> bySnapshot(PodView pod, String cluster, String advice) {
+    /** The name of the snapshot that a pod has stored; empty if it has stored none. */
+    private static Optional<String> findStored(PodView pod) {
         return pod.restoreSteps().stream()
                 .filter(step -> step.name().equals(InitialData.FINISH))
                 .map(step -> ProgramResult.read(step.result()))
                 .filter(ProgramResult.Stored.class::isInstance)
                 .map(result -> ((ProgramResult.Stored) result).key())
-                .map(key -> new Undo(
-                        advice + ", snapshotOf: " + cluster + Expiry.BEFORE_RESTORE + SNAPSHOT + Catalog.name(key),
-                        null,
-                        List.of()))
+                .map(Catalog::name)
                 .findFirst();
     }
 

@@ -7,9 +7,7 @@ import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
-import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.restore.VolumeReaders.Reading;
-import io.operatorlib.etcd.internal.snapshot.Expiry;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +20,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +113,7 @@ final class UndoChoice implements SourceChoice {
     public Plan<ClusterStatus> plan(
             Function<RestoreSource, RestoringMember> member,
             BiFunction<RestoreSource, String, Plan<ClusterStatus>> begin) {
-        var snapshot = snapshot();
+        var snapshot = findSnapshot();
         if (snapshot.isPresent()) {
             return begin.apply(
                     snapshot.get(),
@@ -182,44 +179,21 @@ final class UndoChoice implements SourceChoice {
     }
 
     /** The snapshot that the undone restore has stored of members without volumes. */
-    private Optional<RestoreSource> snapshot() {
-        var undone = findRequest(target, request.spec().undo());
-        // an undo stores its snapshot in the place of the restore that it undoes
-        var chain = Stream.iterate(
-                        undone,
-                        Optional::isPresent,
-                        last -> last.flatMap(
-                                any -> findRequest(target, any.spec().undo())))
-                .limit(target.requests().size())
-                .flatMap(Optional::stream)
-                .toList();
-        var place = chain.stream()
-                .filter(any -> any.spec().undo() == null)
-                .map(RestoreRequest::source)
-                .findFirst();
-        var encryption = Stream.concat(Stream.of(request), chain.stream())
-                .flatMap(any -> Stream.ofNullable(any.source().encryption()))
-                .findFirst()
-                // each undo has passed on the keys with which it read its source
-                .or(() -> chain.stream()
-                        .flatMap(any -> Stream.ofNullable(any.undoKeys()))
-                        .reduce((later, earlier) -> earlier))
-                .orElse(null);
+    private Optional<RestoreSource> findSnapshot() {
         var own = request.spec();
-        var chosen = undone.flatMap(RestoreRequest::undo).flatMap(Undo::claimIn);
-        return undone.flatMap(RestoreRequest::undo)
-                .flatMap(Undo::snapshotIn)
-                .flatMap(name -> place.map(spec -> new RestoreSource(
-                        chosen.isPresent() ? null : spec.store(),
-                        chosen.isPresent() ? new SnapshotVolume(chosen.get(), null) : spec.volume(),
-                        request.cluster() + Expiry.BEFORE_RESTORE,
-                        name,
+        return findRequest(target, own.undo())
+                .flatMap(RestoreRequest::findUndoSnapshot)
+                .map(stored -> new RestoreSource(
+                        stored.store(),
+                        stored.volume(),
+                        stored.cluster(),
+                        stored.snapshot(),
                         null,
-                        own.serviceAccountName() == null ? spec.serviceAccountName() : own.serviceAccountName(),
+                        own.serviceAccountName() == null ? stored.serviceAccountName() : own.serviceAccountName(),
                         null,
-                        own.pod() == null ? spec.pod() : own.pod(),
+                        own.pod() == null ? stored.pod() : own.pod(),
                         null,
-                        encryption,
-                        null)));
+                        own.encryption() == null ? stored.encryption() : own.encryption(),
+                        null));
     }
 }

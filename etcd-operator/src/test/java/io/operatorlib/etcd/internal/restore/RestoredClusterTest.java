@@ -15,8 +15,10 @@ import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import java.util.List;
 import java.util.Map;
@@ -155,6 +157,22 @@ final class RestoredClusterTest {
         assertThat(message("Ready")).contains("fetch-snapshot: there is no snapshot", "correct the spec");
         cluster.edited(SPEC.replace("backups/etcd", "backups/other"));
         assertThat(plan().steps()).anyMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
+    }
+
+    @Test
+    void aMissingKeyForTheUndoSnapshotIsTracedToTheBackup() {
+        var ended = new V1ContainerStateTerminated()
+                .exitCode(1)
+                .message("{\"reason\":\"KeyMissing\",\"message\":\"there is no key\"}");
+        var pod = started()
+                .status(new V1PodStatus()
+                        .phase("Pending")
+                        .addInitContainerStatusesItem(new V1ContainerStatus()
+                                .name(InitialData.FINISH)
+                                .state(new V1ContainerState().terminated(ended))));
+
+        assertThat(new RestoreAttempt(PodView.of(pod)).refusal().orElseThrow().message())
+                .contains("EtcdBackup", "KeysAvailable", "spec.encryption");
     }
 
     @Test

@@ -54,8 +54,12 @@ public record RestoreAttempt(PodView pod) {
             return Optional.of(
                     new ProgramResult.Failed(reason, pod.annotations().get(FIRST_FAILURE)));
         }
+        String keys = reason.equals(Reason.KeyMissing.name())
+                ? ". Without spec.encryption, it takes the keys of an EtcdBackup of the cluster, whose condition KeysAvailable names a missing Secret"
+                : "";
         String advice = failsIn(InitialData.FINISH) && !reason.equals(ProgramResult.NO_RESULT)
-                ? ". That was the snapshot of the present data: to restore without one, set spec.keepPresentData to false"
+                ? ". That was the snapshot of the present data" + keys
+                        + ". To restore without that snapshot, set spec.keepPresentData to false"
                 : "";
         return pod.trouble().map(text -> new ProgramResult.Failed(reason, text + advice));
     }

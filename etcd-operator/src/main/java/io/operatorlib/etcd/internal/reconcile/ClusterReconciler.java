@@ -105,7 +105,7 @@ public final class ClusterReconciler {
             Observed<ClusterSpec, ClusterStatus> seen, Optional<String> operatorImage, List<NodeView> nodes) {
         var inventory = MemberInventory.of(seen);
         var extensions = new Extensions(
-                SnapshotData.of(operatorImage, seen),
+                new SnapshotData(operatorImage, seen.now()),
                 UpgradeSnapshot::new,
                 MaintenanceSteps.changes(seen, inventory),
                 Databases.largest(seen),

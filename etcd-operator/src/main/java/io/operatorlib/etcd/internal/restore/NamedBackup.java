@@ -42,32 +42,28 @@ final class NamedBackup {
 
     private NamedBackup() {}
 
-    /** Tells whether a restore names this backup, or replaces the data of its cluster. */
+    /** Tells whether a restore names this backup, or may need its keys. Such a backup holds the restore while it is undecodable. */
     static boolean concerns(Resource<RestoreSpec, ?> restore, BackupSpec spec, Meta backup) {
+        var own = restore.spec();
         return backup.namespace().equals(restore.meta().namespace())
-                && (backup.name().equals(restore.spec().backup())
-                        || SnapshotSource.name(spec, backup)
-                                .equals(restore.spec().cluster()));
+                && (backup.name().equals(own.backup())
+                        || (needsUndoKeys(own)
+                                && spec.encryption() != null
+                                && SnapshotSource.name(spec, backup).equals(own.cluster())));
+    }
+
+    private static boolean needsUndoKeys(RestoreSpec spec) {
+        return spec.encryption() == null && spec.isUndoable() && spec.member() == null && !spec.isFromBestVolume();
     }
 
     /** The keys of an encrypted backup of the cluster, whose data an undo snapshot must not store in plain text. */
     static Optional<SnapshotEncryption> findUndoKeys(Observed<RestoreSpec, ?> seen) {
-        var own = seen.spec();
-        return !own.isUndoable() || own.member() != null || own.isFromBestVolume()
+        return !needsUndoKeys(seen.spec())
                 ? Optional.empty()
                 : seen.watched(BackupSpec.KIND).stream()
                         .flatMap(backup -> Stream.ofNullable(backup.spec().encryption()))
                         .filter(keys -> keys.problem("").isEmpty())
                         .min(Comparator.comparing(SnapshotEncryption::secret));
-    }
-
-    /** Tells whether the spec names no state, and so leaves out what a continuous backup has after the newest snapshot. */
-    static boolean omitsChanges(Observed<RestoreSpec, ?> seen) {
-        var own = seen.spec();
-        return Stream.of(own.to(), own.snapshot(), own.file(), own.undo(), own.member(), own.bestVolume())
-                        .allMatch(Objects::isNull)
-                && seen.watched(BackupSpec.KIND).stream()
-                        .anyMatch(backup -> backup.spec().isContinuous());
     }
 
     /** Empty if the spec names no EtcdBackup, or one that does not exist. */

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.restore;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -8,12 +10,12 @@ import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.backup.shared.RefusedObject;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
-import io.operatorlib.etcd.internal.restore.seed.AppliedManifest;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what to do for one {@code EtcdRestore}: it requests the restore from the controller of EtcdClusters, and reports how
@@ -83,11 +85,7 @@ final class RestoreReconciler {
             var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), seen.now());
             var plan = reportPending(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
                     .create(RestoreRequest.configMap(seen, clusterUid, created));
-            if (obstacle.isEmpty() && NamedBackup.omitsChanges(seen)) {
-                plan = plan.warningEvent(
-                        "TargetMissing",
-                        "spec.to is missing or null, so only a snapshot is restored, without the later changes in the continuous backup");
-            }
+
             return seen.spec().clusterId() != null
                     ? plan
                     : plan.warningEvent(
@@ -191,19 +189,26 @@ final class RestoreReconciler {
 
     /** The API server drops the status of a manifest that was exported from the CoreOS operator, and kubectl keeps a copy. */
     private Optional<String> appliedAsFinished() {
-        return new AppliedManifest(seen.meta())
-                .find("status.succeeded")
-                .filter(value -> value.isJsonPrimitive() && value.getAsBoolean())
-                .map(any -> "a snapshot that was restored before this manifest was exported");
+        try {
+            return Optional.ofNullable(
+                            seen.meta().annotations().get("kubectl.kubernetes.io/last-applied-configuration"))
+                    .map(json -> new Gson().fromJson(json, Applied.class))
+                    .map(Applied::status)
+                    .filter(Applied.Status::succeeded)
+                    .map(status -> "a snapshot that was restored before this manifest was exported");
+        } catch (JsonParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The part of a manifest of {@code v1beta2} that tells whether it has been carried out. */
+    record Applied(@Nullable Status status) {
+        record Status(boolean succeeded) {}
     }
 
     /** Why no cluster can be asked for this restore; empty if one can. */
     private Optional<Condition> obstacle(Optional<RestoredCluster> cluster, Optional<String> operatorImage) {
-        var problem = seen.spec()
-                .problem()
-                .or(() -> new AppliedManifest(seen.meta())
-                        .findEmptyTarget("spec.to")
-                        .filter(any -> seen.spec().to() == null));
+        var problem = seen.spec().problem();
         if (problem.isPresent()) {
             return Optional.of(not("SpecInvalid", problem.get()));
         }

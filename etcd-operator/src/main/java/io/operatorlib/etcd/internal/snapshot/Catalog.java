@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,6 +83,11 @@ public final class Catalog {
         return Encoding.stripSuffix(key.substring(key.lastIndexOf('/') + 1));
     }
 
+    /** The folder of one continuous backup's segments, for the cluster and the owner as they stand in a manifest. */
+    public static String locateChanges(String cluster, String owner) {
+        return cluster + "/changes/" + owner.substring(owner.indexOf('/') + 1).replaceAll("^[.]|[^-.a-zA-Z0-9]", "_");
+    }
+
     public Catalog(SnapshotStore store, String cluster) {
         this.store = store;
         this.cluster = cluster;
@@ -99,6 +105,20 @@ public final class Catalog {
             }
         }
         return listing;
+    }
+
+    /** Tells whether an owner has files of a continuous backup that these credentials can replay. */
+    boolean hasChanges(String owner) {
+        var found = new AtomicBoolean();
+        try {
+            store.scan(locateChanges(cluster, owner), item -> found.set(true));
+        } catch (SnapshotException e) {
+            // snapshots need only the permission to list their own folder
+            if (e.reason() != Reason.AccessDenied) {
+                throw e;
+            }
+        }
+        return found.get();
     }
 
     private static boolean isPlaceholder(SnapshotStore.Item item) {

@@ -3,10 +3,13 @@ package io.operatorlib.etcd.internal.snapshot;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +17,8 @@ import java.util.stream.Stream;
  *
  * <p><b>Guarantees.</b> It runs only after a verified snapshot, and a snapshot must be old both by its manifest and by the clock of
  * the store. The last verified snapshot of each earlier etcd cluster stays until the present one has run on restored data for that
- * long: it may have started empty, or with the wrong data, by mistake.
+ * long: it may have started empty, or with the wrong data, by mistake. So does the last one of each continuous backup of that cluster,
+ * without which the cluster's last changes would be deleted.
  *
  * @param counted whether {@code --keep} decides on the snapshots with the owner and the etcd cluster of the new one
  * @param spared the other EtcdBackups that exist, as owners
@@ -33,29 +37,40 @@ public record Expiry(Duration age, boolean counted, List<String> spared) {
         var written = new HashMap<String, Instant>();
         folders.forEach(folder -> store.list(folder).forEach(item -> written.put(item.key(), item.modified())));
         var limit = written.getOrDefault(saved.key(), Instant.EPOCH).minus(age);
-        var snapshots = new Catalog(store, last.cluster()).list().snapshots();
-        var kept = findLastOfEachCluster(snapshots, last);
+        var catalog = new Catalog(store, last.cluster());
+        var snapshots = catalog.list().snapshots();
+        var kept = findLastOfEachCluster(catalog, snapshots, last);
         var expired = Stream.concat(
                         snapshots.stream().filter(old -> covers(old.manifest(), last) && !kept.contains(old)),
                         new Catalog(store, last.cluster() + BEFORE_RESTORE).list().snapshots().stream())
                 .filter(old -> old.manifest().time().isBefore(last.time().minus(age)))
                 .filter(old -> written.getOrDefault(old.key(), Instant.MAX).isBefore(limit))
                 .toList();
-        new Catalog(store, last.cluster()).deleteAll(expired);
+        catalog.deleteAll(expired);
         return expired;
     }
 
-    private Collection<Catalog.Snapshot> findLastOfEachCluster(List<Catalog.Snapshot> newestFirst, Manifest last) {
+    private Collection<Catalog.Snapshot> findLastOfEachCluster(
+            Catalog catalog, List<Catalog.Snapshot> newestFirst, Manifest last) {
         if (Revisions.timeOf(last.revision())
                 .filter(last.time().minus(age)::isAfter)
                 .isPresent()) {
             return List.of();
         }
-        var found = new HashMap<String, Catalog.Snapshot>();
-        newestFirst.stream()
+        var clusters = new HashSet<String>();
+        var backups = new HashSet<List<String>>();
+        var found = new ArrayList<Catalog.Snapshot>();
+        for (var snapshot : newestFirst.stream()
                 .sorted(Comparator.comparing(any -> !any.manifest().verified()))
-                .forEach(any -> found.putIfAbsent(any.manifest().clusterId(), any));
-        return found.values();
+                .toList()) {
+            String id = snapshot.manifest().clusterId();
+            String owner = snapshot.manifest().owner();
+            boolean lastOfBackup = owner != null && !id.equals(last.clusterId()) && backups.add(List.of(id, owner));
+            if (clusters.add(id) || (lastOfBackup && catalog.hasChanges(Objects.requireNonNull(owner)))) {
+                found.add(snapshot);
+            }
+        }
+        return found;
     }
 
     /** The owner of an EtcdBackup's snapshots is NAMESPACE/NAME, or NAMESPACE/NAME/upgrade. Any other one is a user's. */

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,16 +124,35 @@ public final class FetchCommand {
 
     private JsonObject fetchNewest(Target from, Path into) {
         String cluster = arguments.cluster();
-        var listing = new Catalog(store, cluster).list();
-        var newest = SnapshotChoice.of(
-                arguments
-                        .find("--owner")
-                        .map(owner -> SnapshotChoice.limitTo(owner, listing))
-                        .orElse(listing),
-                arguments.list("--own"));
+        var catalog = new Catalog(store, cluster);
+        var listing = catalog.list();
+        var candidates = arguments
+                .find("--owner")
+                .map(owner -> SnapshotChoice.limitTo(owner, listing))
+                .orElse(listing);
+        var newest = SnapshotChoice.of(candidates, arguments.list("--own"));
         if (newest.isPresent()) {
+            var continuous = candidates.snapshots().stream()
+                    .flatMap(any -> Stream.ofNullable(any.manifest().owner()))
+                    .distinct()
+                    .filter(catalog::hasChanges)
+                    .findFirst();
+            // Kubernetes drops "to: null", so a target may have been meant. An optional restore cannot have one.
+            if (continuous.isPresent() && !arguments.has("--or-empty")) {
+                throw new SnapshotException(
+                        Reason.SnapshotAmbiguous,
+                        continuous.get() + " is a continuous backup, and the field to is missing or null."
+                                + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes, set snapshot: "
+                                + Catalog.name(newest.get().key()));
+            }
             var result = fetch(newest.get().key(), into);
-            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
+            Stream.concat(
+                            listing.passedOver().stream(),
+                            continuous
+                                    .map(owner -> "no changes of the continuous backup " + owner + " were replayed")
+                                    .stream())
+                    .reduce((first, second) -> first + "; " + second)
+                    .ifPresent(text -> result.addProperty("warning", text));
             return result;
         }
         String none = "there is no snapshot of " + cluster + " in " + arguments.get("--from");

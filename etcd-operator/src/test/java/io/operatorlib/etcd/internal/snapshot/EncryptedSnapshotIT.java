@@ -130,9 +130,9 @@ final class EncryptedSnapshotIT {
     }
 
     private Path storeSegment(String owner, String clusterId, long after) throws IOException {
-        var file = folder.resolve(
-                new Segment(Segment.folderOf("shop/db", owner), clusterId, after, after + 1, null, Instant.EPOCH, "")
-                        .key());
+        var file = folder.resolve(new Segment(
+                        Catalog.locateChanges("shop/db", owner), clusterId, after, after + 1, null, Instant.EPOCH, "")
+                .key());
         Files.createDirectories(file.getParent());
         return Files.createFile(file);
     }

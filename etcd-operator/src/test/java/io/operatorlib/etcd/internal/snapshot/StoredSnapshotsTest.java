@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.continuous.upload.Retention;
 import io.operatorlib.etcd.internal.snapshot.store.FolderStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -112,14 +115,55 @@ final class StoredSnapshotsTest {
         assertThat(store.get(last.key())).isPresent();
     }
 
+    @Test
+    void theLastChangesOfAnEarlierClusterKeepTheirSnapshotBesideALaterOneOfAnotherBackup() throws IOException {
+        var older = put("shop/db", "shop/hourly", "a", 1, true);
+        var withoutChanges = put("shop/db", "shop/hourly2", "a", 2, true);
+        var base = put("shop/db", "shop/hourly", "a", 3, true);
+        put("shop/db", "shop/once", "a", 4, true);
+        String early = putChanges(1, 2);
+        String last = putChanges(2, 9);
+        var saved = put("shop/db", "shop/nightly", "b", 100, true);
+
+        assertThat(new Expiry(Duration.ofDays(30), true, List.of()).run(store, saved))
+                .containsExactlyInAnyOrder(older, withoutChanges);
+        Retention.deleteAbandoned(store, saved, "shop/hourly");
+
+        assertThat(store.get(early)).isEmpty();
+        assertThat(List.of(base.key(), last)).allMatch(key -> store.get(key).isPresent());
+    }
+
+    private String putChanges(int after, int last) {
+        String key = new Segment("shop/db/changes/hourly", "a", after, last, null, day(last), "").key();
+        store.put(key, new byte[1]);
+        return key;
+    }
+
+    @Test
+    void theNewestSnapshotOfAContinuousBackupIsFetchedOnlyByNameOrForAnOptionalRestore() throws IOException {
+        var continuous = put("shop/db", "shop/hourly", "a", 1, true);
+        var once = put("shop/db", "shop/once", "a", 2, true);
+        putChanges(1, 9);
+
+        assertThat(fetchFrom("").reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(fetchFrom("", "--owner=shop/hourly").text("message"))
+                .contains("to: {latest: true}", Catalog.name(continuous.key()));
+
+        // these get as far as the file, which is no database
+        assertThat(fetchFrom("/" + continuous.key()).text("message")).contains(continuous.key());
+        assertThat(fetchFrom("", "--owner=shop/once").text("message")).contains(once.key());
+        assertThat(fetchFrom("", "--or-empty").text("message")).contains(once.key());
+    }
+
+    private Run fetchFrom(String path, String... options) {
+        var arguments = new ArrayList<>(List.of(
+                "fetch", "--from=file://" + folder + path, "--cluster=shop/db", "--into=" + folder.resolve("out")));
+        arguments.addAll(List.of(options));
+        return Run.snapshot(arguments.toArray(String[]::new));
+    }
+
     private Run fetch(String option) {
-        return Run.snapshot(
-                "fetch",
-                "--from=file://" + folder,
-                "--cluster=shop/db",
-                "--into=" + folder.resolve("out"),
-                "--or-empty",
-                option);
+        return fetchFrom("", "--or-empty", option);
     }
 
     @Test

@@ -104,47 +104,53 @@ class RestoreTargetsTest {
     }
 
     @Test
-    void aTargetThatWasAppliedWithoutAValueIsRefusedUntilItsLineIsRemoved() {
-        String applied = "annotations: {'kubectl.kubernetes.io/last-applied-configuration': '{spec: {%s}}'}";
-        create("EtcdRestore", "back, " + applied.formatted("to: null"), "backup: once, to: null");
-        reports("EtcdRestore", "back", "SpecInvalid spec.to has no value");
+    void anUndoCanBeUndoneAfterTheFirstRestoreWasDeleted() {
+        create("EtcdRestore", "back", "backup: once");
+        reports("EtcdRestore", "back", "Restored");
+        create("EtcdRestore", "undo", "undo: back");
+        reports("EtcdRestore", "undo", "Restored");
+        cluster.kubernetes().delete(path("EtcdRestore") + "/back");
         sim.pass(Duration.ofMinutes(1));
-        assertThat(keys()).containsKey("late");
 
+        create("EtcdRestore", "redo", "undo: undo");
+        reports("EtcdRestore", "redo", "Restored");
+        assertThat(keys()).doesNotContainKey("late");
+    }
+
+    @Test
+    void aRestoreIsUndoneOfWhichAnEarlierReleaseHasStoredOnlyTheAdvice() {
+        create("EtcdRestore", "back", STORE + ", " + KEYS);
+        reports("EtcdRestore", "back", "Restored");
         cluster.kubernetes()
                 .patch(
-                        path("EtcdRestore") + "/back",
-                        Json.parse("{metadata: {" + applied.formatted("") + "}}")
-                                .toString());
-        reports("EtcdRestore", "back", "Restored");
+                        "/api/v1/namespaces/default/configmaps/back-restore",
+                        "{\"metadata\":{\"annotations\":{\"etcd.database.coreos.com/undo-snapshot\":null}}}");
+
+        create("EtcdRestore", "undo", "undo: back");
+        reports("EtcdRestore", "undo", "Restored");
+        assertThat(keys()).containsKey("late");
     }
 
     @Test
-    void aNewClusterDoesNotStartWithATargetThatWasAppliedWithoutAValue() {
-        String spec = "spec: {size: 1, version: \"3.6.16\", restoreFrom: {volume: {claimName: a}, to: null}}";
-        cluster.kubernetes()
-                .create(
-                        path("EtcdCluster"),
-                        Json.parse(
-                                        "{apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdCluster, metadata: {name: copy, annotations: {"
-                                                + "'kubectl.kubernetes.io/last-applied-configuration': '{" + spec
-                                                + "}'}}, " + spec + "}")
-                                .toString());
-        reports("EtcdCluster", "copy", "SpecInvalid spec.restoreFrom.to has no value");
-    }
+    void anUndecodableBackupHoldsNoRestoreThatNeedsNoKeysOfIt() {
+        String crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/etcdbackups.etcd.database.coreos.com";
+        var strict = Json.object(cluster.kubernetes().get(crd).orElseThrow(), "spec");
+        var lax = strict.deepCopy();
+        Json.object(
+                        Json.objects(lax, "versions").get(0),
+                        "schema",
+                        "openAPIV3Schema",
+                        "properties",
+                        "spec",
+                        "properties")
+                .add("timeoutSeconds", Json.parse("{type: string}"));
+        cluster.kubernetes().patch(crd, "{\"spec\":" + lax + "}");
+        cluster.kubernetes().patch(path("EtcdBackup") + "/once", "{\"spec\":{\"timeoutSeconds\":\"soon\"}}");
+        cluster.kubernetes().patch(crd, "{\"spec\":" + strict + "}");
 
-    @Test
-    void aRestoreWithoutATargetGetsAWarningIfItsBackupIsContinuous() {
-        create("EtcdBackup", "all", STORE + ", schedule: {cron: '0 * * * *', continuous: true, suspend: true}");
-        reports("EtcdBackup", "all", "Suspended");
-        create("EtcdRestore", "back", "backup: all, to: null");
-        sim.eventually(
-                Duration.ofMinutes(1),
-                "the warning",
-                () -> cluster.kubernetes()
-                        .list("/apis/events.k8s.io/v1/namespaces/default/events")
-                        .toString()
-                        .contains("TargetMissing"));
+        create("EtcdRestore", "back", STORE);
+        reports("EtcdRestore", "back", "Undecodable.*once");
+        edit(KEYS, "Restored");
     }
 
     @Test

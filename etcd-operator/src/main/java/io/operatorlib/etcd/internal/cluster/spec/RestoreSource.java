@@ -155,7 +155,7 @@ public record RestoreSource(
         Optional<String> problem(String field) {
             if (Stream.of(time, revision, latest).filter(Objects::nonNull).count() != 1) {
                 return Optional.of(field
-                        + " needs exactly one of time, revision and latest: true. To restore only a snapshot, remove "
+                        + " needs exactly one of time, revision and latest: true. To restore only a snapshot, name it and remove "
                         + field);
             }
             if (revision != null && revision < 1) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A segment with {@code from} states that the cluster was at revision {@code after} then, at {@code last} at {@code until},
  * and that the uploader saw the changes between as they happened. Segments may overlap.
  *
- * @param folder see {@link #folderOf}
+ * @param folder see {@code Catalog.locateChanges}
  * @param clusterId etcd's ID of the cluster, as in the manifests of its snapshots
  * @param after the revision before its first one
  * @param last its last revision; equal to {@code after} if nothing has changed
@@ -39,11 +39,6 @@ public record Segment(
         suffix = suffix.intern();
         from = from == null ? null : from.truncatedTo(ChronoUnit.MILLIS);
         until = until.truncatedTo(ChronoUnit.MILLIS);
-    }
-
-    /** The folder of one backup's segments, for the cluster and the owner as they stand in a manifest. */
-    public static String folderOf(String cluster, String owner) {
-        return cluster + "/changes/" + owner.substring(owner.indexOf('/') + 1).replaceAll("^[.]|[^-.a-zA-Z0-9]", "_");
     }
 
     /** Empty if the key is that of another file. */

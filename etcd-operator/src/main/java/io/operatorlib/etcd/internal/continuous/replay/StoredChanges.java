@@ -18,7 +18,7 @@ public record StoredChanges(Catalog.Listing listing, List<Segment> segments) {
         var segments = new ArrayList<Segment>();
         listing.snapshots().stream()
                 .flatMap(snapshot -> Stream.ofNullable(snapshot.manifest().owner()))
-                .map(owner -> Segment.folderOf(cluster, owner))
+                .map(owner -> Catalog.locateChanges(cluster, owner))
                 .distinct()
                 .forEach(folder ->
                         store.scan(folder, item -> Segment.parse(item.key()).ifPresent(segments::add)));

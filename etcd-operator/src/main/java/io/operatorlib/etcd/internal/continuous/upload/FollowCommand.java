@@ -5,8 +5,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Arguments;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.EtcdAccess;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SaveCommand;
@@ -80,7 +80,7 @@ public final class FollowCommand {
                 arguments.store(ofSnapshots),
                 arguments.number("--keep"),
                 arguments.number("--max-age-days"));
-        var inventory = new Inventory(Segment.folderOf(arguments.cluster(), owner));
+        var inventory = new Inventory(Catalog.locateChanges(arguments.cluster(), owner));
         Runnable snapshot = () -> {
             ofSnapshots.limit(arguments.timeout());
             // the keeper deletes the changes

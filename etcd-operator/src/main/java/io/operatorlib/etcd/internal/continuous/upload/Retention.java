@@ -31,7 +31,7 @@ public final class Retention {
     /** Deletes the segments of a backup without an uploader that none of its snapshots precedes, and with the last one the notes. */
     public static void deleteAbandoned(SnapshotStore store, Catalog.Snapshot saved, String owner) {
         String cluster = saved.manifest().cluster();
-        var notes = new Notes(store, Segment.folderOf(cluster, owner));
+        var notes = new Notes(store, Catalog.locateChanges(cluster, owner));
         var segments = new ArrayList<Segment>();
         store.scan(notes.folder(), item -> Segment.parse(item.key()).ifPresent(segments::add));
         var recent = saved.manifest().time().minus(ABANDONED);
@@ -45,7 +45,7 @@ public final class Retention {
         var bases = listing.snapshots().stream()
                 .map(Catalog.Snapshot::manifest)
                 .filter(any -> any.owner() != null
-                        && Segment.folderOf(cluster, any.owner()).equals(notes.folder()))
+                        && Catalog.locateChanges(cluster, any.owner()).equals(notes.folder()))
                 .toList();
         var expired = findWithoutBase(bases, segments).toList();
         expired.forEach(segment -> store.delete(segment.key()));

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.restore.seed;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.operatorlib.Meta;
-import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -16,26 +15,13 @@ import java.util.Optional;
  * Gives a new cluster the data of the snapshot in {@code spec.restoreFrom}. The bootstrap record has a {@link SeedRestore} in JSON.
  *
  * @param operatorImage has the program that fetches snapshots; empty if it is not known
- * @param emptyTarget see {@link AppliedManifest#findEmptyTarget}
  */
-public record SnapshotData(Optional<String> operatorImage, Instant now, Optional<String> emptyTarget)
-        implements InitialData {
+public record SnapshotData(Optional<String> operatorImage, Instant now) implements InitialData {
     private static final Gson GSON = new Gson();
-
-    public SnapshotData(Optional<String> operatorImage, Instant now) {
-        this(operatorImage, now, Optional.empty());
-    }
-
-    public static SnapshotData of(Optional<String> operatorImage, Observed<?, ?> seen) {
-        return new SnapshotData(
-                operatorImage, seen.now(), new AppliedManifest(seen.meta()).findEmptyTarget("spec.restoreFrom.to"));
-    }
 
     @Override
     public Optional<String> problem(ClusterSpec spec) {
-        return Optional.ofNullable(spec.restoreFrom())
-                .flatMap(from -> SeedRestore.problem(from, spec.version())
-                        .or(() -> emptyTarget.filter(any -> from.to() == null)));
+        return Optional.ofNullable(spec.restoreFrom()).flatMap(from -> SeedRestore.problem(from, spec.version()));
     }
 
     @Override

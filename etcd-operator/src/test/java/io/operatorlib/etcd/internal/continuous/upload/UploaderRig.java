@@ -46,7 +46,7 @@ final class UploaderRig implements AutoCloseable {
     }
 
     private void start(long spoolBytes) {
-        var inventory = new Inventory(Segment.folderOf(CLUSTER, OWNER));
+        var inventory = new Inventory(Catalog.locateChanges(CLUSTER, OWNER));
         var session = new StoreSession(progress -> store);
         spool = new Spool(folder, spoolBytes, () -> encoding);
         uploader = new Uploader(

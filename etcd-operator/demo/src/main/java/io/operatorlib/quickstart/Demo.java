@@ -57,7 +57,7 @@ public final class Demo {
         delete();
     }
 
-    private void install(String manifest) throws Exception {
+    void install(String manifest) throws Exception {
         teller.chapter("The operator is installed: one manifest");
         admin.apply(manifest);
         teller.step("its pod is ready", STEP_LIMIT, this::operator, admin::operatorReady);

@@ -51,6 +51,10 @@ public final class Quickstart {
         @Option(names = "--keep")
         boolean keep;
 
+        /** Skips the chapters after the installation. */
+        @Option(names = "--install-only")
+        boolean installOnly;
+
         @Option(names = "--live")
         boolean live;
     }
@@ -58,7 +62,7 @@ public final class Quickstart {
     private final LocalPrograms programs;
     private final Path folder;
     private final boolean keep;
-
+    private final boolean installOnly;
     private final Optional<AddressPool.Range> pods;
     private final Teller teller;
 
@@ -66,6 +70,7 @@ public final class Quickstart {
         this.programs = programs;
         this.folder = folder;
         this.keep = options.keep;
+        this.installOnly = options.installOnly;
         this.pods = Optional.ofNullable(options.pods).map(AddressPool.Range::parse);
         this.teller = teller;
     }
@@ -144,7 +149,11 @@ public final class Quickstart {
         var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
         var demo = new Demo(admin, List.copyOf(programs.etcds().keySet()), programs.canRestore(), teller);
         String manifest = Files.readString(programs.operator().resolve("deploy/install.yaml"));
-        demo.run(manifest);
+        if (installOnly) {
+            demo.install(manifest);
+        } else {
+            demo.run(manifest);
+        }
         if (keep) {
             demo.leave();
             teller.chapter("The cluster stays up; Ctrl-C ends it");

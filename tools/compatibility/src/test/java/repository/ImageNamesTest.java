@@ -35,7 +35,7 @@ class ImageNamesTest {
         var found = new ArrayList<String>();
         for (Path file : files) {
             findForeignImages(Files.readString(file, ISO_8859_1))
-                    .forEach(image -> found.add(TidinessTest.name(file) + ": " + image));
+                    .forEach(image -> found.add(Sources.name(file) + ": " + image));
         }
         assertThat(found).as("name these images below localhost/").isEmpty();
     }

@@ -33,12 +33,12 @@ class PortabilityTest {
 
     @Test
     void onlyThePackagesForProcessesUsePosixAttributesProcOrAShell() {
-        List<String> found = TidinessTest.checkedInJavaFiles(Checkout.ROOT)
-                .map(TidinessTest::name)
+        List<String> found = Sources.checkedInJavaFiles(Checkout.ROOT)
+                .map(Sources::name)
                 .filter(name -> name.contains("/src/main/") || name.endsWith("Test.java"))
                 .filter(name ->
                         PROCESS_PACKAGES.stream().noneMatch(each -> name.contains("/operatorlib/" + each + "/")))
-                .filter(name -> TidinessTest.lines(Checkout.file(name)).stream().anyMatch(UNIX_ONLY.asPredicate()))
+                .filter(name -> Sources.lines(Checkout.file(name)).stream().anyMatch(UNIX_ONLY.asPredicate()))
                 .map(name -> EXCEPTIONS.keySet().stream()
                         .filter(name::endsWith)
                         .findFirst()
@@ -52,6 +52,6 @@ class PortabilityTest {
 
     @Test
     void gitChecksOutLineFeedsOnEverySystem() {
-        assertThat(TidinessTest.lines(Checkout.file(".gitattributes"))).contains("* text=auto eol=lf");
+        assertThat(Sources.lines(Checkout.file(".gitattributes"))).contains("* text=auto eol=lf");
     }
 }

@@ -309,6 +309,15 @@ public final class Operator {
     }
 
     /**
+     * The CRDs of {@link #crdManifests}, for the test kit.
+     *
+     * @hidden
+     */
+    public List<Crd> declaredCrds() {
+        return parts.declaredCrds();
+    }
+
+    /**
      * Starts the operator in threads of its own with everything that it has when it is {@link #run}, and returns at once:
      * the server for probes and metrics, the webhooks, the event sources, and the check of its permissions. For a program
      * with its own {@code main}, which also calls {@link RunningOperator#stop}.

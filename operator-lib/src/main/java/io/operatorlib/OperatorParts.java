@@ -148,8 +148,12 @@ abstract class OperatorParts {
     }
 
     String crdManifests() {
+        return declaredCrds().stream().map(Crd::yaml).collect(Collectors.joining("---\n"));
+    }
+
+    List<Crd> declaredCrds() {
         var here = placedServer();
-        return crds().stream().map(crd -> declared(here, crd).yaml()).collect(Collectors.joining("---\n"));
+        return crds().stream().map(crd -> declared(here, crd)).toList();
     }
 
     /** The CRD with its reference to the webhook, without certificates. */

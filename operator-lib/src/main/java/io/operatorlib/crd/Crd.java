@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
@@ -128,10 +129,72 @@ public final class Crd {
      * @throws IllegalArgumentException if the number is not positive
      */
     public Crd revision(int number) {
+        return with(settings.withRevision(checkRevision(number)));
+    }
+
+    private static int checkRevision(int number) {
         if (number < 1) {
             throw new IllegalArgumentException("schema revisions start at 1, not at " + number);
         }
-        return with(settings.withRevision(number));
+        return number;
+    }
+
+    /**
+     * Sets the oldest {@linkplain #revision revision} from which users may upgrade directly. {@code CrdRevisions} of the test kit
+     * no longer compares this CRD with earlier ones. If the operator refuses to replace an earlier one, it names the revision to
+     * install first.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Crd upgradesFrom(int revision) {
+        return with(settings.withOldestRevision(checkRevision(revision)));
+    }
+
+    /**
+     * Declares that the values of these fields may be lost, in any version. Removing such a field, or storing objects in a hub
+     * that lacks it, is then no breaking change, and does not stop the storage migration. Keep the declaration in later releases.
+     *
+     * @param paths as the checks name them, for example {@code .spec.motto} or {@code .spec.pages[].style}; a path includes the
+     *     fields within it
+     * @throws IllegalArgumentException if a path has another form
+     */
+    public Crd dropping(String... paths) {
+        for (String path : paths) {
+            if (!DroppedFields.isPath(path)) {
+                throw new IllegalArgumentException(
+                        "not the path of a field, such as .spec.motto or .spec.pages[].style: \"" + path + "\"");
+            }
+        }
+        return with(settings.withDropped(Stream.concat(settings.dropped().stream(), Stream.of(paths))
+                .distinct()
+                .toList()));
+    }
+
+    /**
+     * Makes the leader rewrite stored objects in the hub's version under every {@link CrdPolicy}, for a CRD that Helm or OLM
+     * installs. By default it does so only under {@link CrdPolicy#APPLY}. In the CRD, the migration writes only its progress and
+     * {@code status.storedVersions}. The generated roles get the permissions.
+     */
+    public Crd migratingStorage() {
+        return with(settings.withMigrating(true));
+    }
+
+    /**
+     * Tells whether an operator with this policy migrates the stored objects.
+     *
+     * @hidden
+     */
+    public boolean migratesStorage(CrdPolicy policy) {
+        return !settings.spokes().isEmpty() && (policy == CrdPolicy.APPLY || settings.migrating());
+    }
+
+    /**
+     * The argument of {@link #upgradesFrom}; 0 without one.
+     *
+     * @hidden
+     */
+    public int oldestRevision() {
+        return settings.oldestRevision();
     }
 
     /**
@@ -311,6 +374,9 @@ public final class Crd {
             annotations.addProperty("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
             annotations.addProperty("kustomize.toolkit.fluxcd.io/prune", "disabled");
             annotations.addProperty("helm.sh/resource-policy", "keep");
+        }
+        if (!settings.dropped().isEmpty()) {
+            annotations.addProperty(DroppedFields.ANNOTATION, String.join(",", settings.dropped()));
         }
         if (!annotations.isEmpty()) {
             metadata.add("annotations", annotations);

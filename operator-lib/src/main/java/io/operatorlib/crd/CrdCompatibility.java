@@ -5,6 +5,7 @@ import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.ForeignSchemas;
+import io.operatorlib.internal.schema.StorageDiff;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -32,10 +33,17 @@ public record CrdCompatibility(List<CrdChange> changes) {
      * Compares a CRD with that of an earlier release, or with the one in a cluster. If it {@linkplain Crd#adoptExisting
      * adopts} the CRD of another generator, the constraints that the library itself adds are risky, not breaking.
      *
+     * <p>A {@code Crd} does not tell whether its operator has a conversion, so a field that a new hub would lose without one is
+     * risky here. It is breaking between two manifests, in {@code CrdRevisions} of the test kit, and at the start.
+     *
      * @param before a manifest in JSON, for example what {@link Crd#json} returned in that release
      */
     public static CrdCompatibility between(String before, Crd after) {
-        return between(Json.parse(before), after);
+        return new CrdCompatibility(between(Json.parse(before), after).changes().stream()
+                .map(change -> StorageDiff.needsConversion(change)
+                        ? new CrdChange(Impact.RISKY, change.where(), change.what())
+                        : change)
+                .toList());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.operatorlib.crd;
 
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
@@ -8,6 +9,7 @@ import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -18,7 +20,7 @@ import org.slf4j.Logger;
  * <pre>
  *  read ─ missing ───────────────────────▶ create ──────────────────┐
  *    ├─── the same ─────────────────────────────────────────────────┤
- *    ├─── of a newer release ──▶ serves our version? ── yes ────────┼─▶ wait for NamesAccepted and Established
+ *    ├─── of a newer release ──▶ serves our version? ── yes ────────┼─▶ wait for Established
  *    ├─── safe or risky changes ─────────▶ apply to what was read ──┘
  *    ├─── breaking changes, or a foreign CRD without a schema ─▶ refuse, with the reason
  *    └─── may not be read or written, or the policy is to check ─▶ is our version served? ── yes ──▶ done
@@ -79,6 +81,15 @@ public final class CrdRegistrar {
      *     safe
      */
     public void register(Crd crd) throws InterruptedException {
+        register(crd, installed -> {});
+    }
+
+    /**
+     * Registers a CRD, and passes on the JSON of the installed one if it may be read.
+     *
+     * @hidden
+     */
+    public void register(Crd crd, Consumer<String> installed) throws InterruptedException {
         long end = scheduler.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             String waitingFor;
@@ -87,6 +98,12 @@ public final class CrdRegistrar {
                 Optional<LiveCrd> live = ensure(crd);
                 Optional<String> missing = live.isEmpty() ? Optional.empty() : awaitServed(live.get(), end);
                 if (missing.isEmpty()) {
+                    live.flatMap(LiveCrd::findNameConflict)
+                            .ifPresent(conflict -> LOG.warn(
+                                    "the CRD is served without a name that is taken crd={} conflict={}",
+                                    crd,
+                                    conflict));
+                    live.ifPresent(now -> installed.accept(now.json().toString()));
                     return;
                 }
                 waitingFor = missing.get();
@@ -109,6 +126,19 @@ public final class CrdRegistrar {
         }
     }
 
+    /**
+     * The report by which {@link #register} decides whether a CRD may replace the installed one, which is given in JSON.
+     *
+     * @hidden
+     */
+    public static CrdCompatibility compare(String installed, Crd crd) {
+        return compare(new LiveCrd(Json.parse(installed)), crd);
+    }
+
+    private static CrdCompatibility compare(LiveCrd live, Crd crd) {
+        return CrdCompatibility.between(live.json(), crd.withNamesOf(live));
+    }
+
     /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
     private Optional<LiveCrd> ensure(Crd crd) throws InterruptedException {
         Optional<LiveCrd> seen;
@@ -125,8 +155,8 @@ public final class CrdRegistrar {
             return Optional.of(write(crd, seen));
         }
         LiveCrd live = seen.get();
+        CrdCompatibility report = compare(live, crd);
         crd = crd.withNamesOf(live);
-        CrdCompatibility report = CrdCompatibility.between(live.json(), crd);
         if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsAnnotations(crd))) {
             return seen;
         }

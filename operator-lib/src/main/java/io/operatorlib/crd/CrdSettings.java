@@ -14,6 +14,8 @@ abstract class CrdSettings {
 
     abstract List<String> categories();
 
+    abstract List<String> dropped();
+
     abstract Optional<ConversionWebhook> conversion();
 
     abstract Optional<Release> release();
@@ -21,6 +23,16 @@ abstract class CrdSettings {
     @Value.Default
     int revision() {
         return SchemaRevision.NONE;
+    }
+
+    @Value.Default
+    int oldestRevision() {
+        return SchemaRevision.NONE;
+    }
+
+    @Value.Default
+    boolean migrating() {
+        return false;
     }
 
     @Value.Default

@@ -103,7 +103,7 @@ public final class CrdVersion {
         return with(settings.withPreserving(true));
     }
 
-    /** Requires a spec, as the hub does. For a version that will become the hub, or was it. */
+    /** Requires a spec, as the hub does. A version can become the hub without it. */
     public CrdVersion strict() {
         return with(settings.withStrict(true));
     }

@@ -3,6 +3,7 @@ package io.operatorlib.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.SchemaDiff;
 import java.util.Comparator;
@@ -82,8 +83,7 @@ record LiveCrd(JsonObject json) {
     }
 
     boolean serves(String version) {
-        return versions().stream()
-                .anyMatch(known -> Json.text(known, "name").equals(version) && Json.flag(known, "served"));
+        return new CrdManifest(json).serves(version);
     }
 
     /** Tells whether no version describes any field. This library never generates such a CRD. */
@@ -133,18 +133,26 @@ record LiveCrd(JsonObject json) {
 
     /** What is still missing before the CRD is served; empty if it is served. */
     Optional<String> missing() {
-        var names = condition("NamesAccepted");
-        if (Json.text(names, "status").equals("False")) {
-            throw new CrdException("the names of the CRD " + Json.text(json, "metadata", "name") + " are taken: "
-                    + Json.text(names, "message"));
-        }
-        if (!Json.text(names, "status").equals("True")) {
-            return Optional.of("its names are not accepted yet");
-        }
         var established = condition("Established");
-        return Json.text(established, "status").equals("True")
-                ? Optional.empty()
-                : Optional.of("it is not established yet: " + Json.text(established, "message"));
+        if (Json.text(established, "status").equals("True")) {
+            return Optional.empty(); // it stays served under the names that were accepted before
+        }
+        Optional<String> conflict = findNameConflict();
+        if (conflict.isPresent()) {
+            throw new CrdException(
+                    "the names of the CRD " + Json.text(json, "metadata", "name") + " are taken: " + conflict.get());
+        }
+        return Optional.of(
+                Json.text(condition("NamesAccepted"), "status").equals("True")
+                        ? "it is not established yet: " + Json.text(established, "message")
+                        : "its names are not accepted yet");
+    }
+
+    /** The API server's message about a name that is taken. */
+    Optional<String> findNameConflict() {
+        return Optional.of(condition("NamesAccepted"))
+                .filter(names -> Json.text(names, "status").equals("False"))
+                .map(names -> Json.text(names, "message"));
     }
 
     private JsonObject condition(String type) {

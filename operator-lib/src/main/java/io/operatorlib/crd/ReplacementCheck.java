@@ -7,8 +7,11 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.ForeignSchemas;
 import io.operatorlib.internal.schema.SchemaObjections;
+import io.operatorlib.internal.schema.StorageDiff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +60,24 @@ final class ReplacementCheck {
                         .map(CrdChange::toString)
                         .collect(Collectors.joining("\n  "))
                 + "\n" + describe(refused(live))
-                + "What to do: add a version with the new shape and a conversion, and leave this one as it was. Or,"
+                + "What to do: " + advise(live, report) + ifForeign(live));
+    }
+
+    private String advise(LiveCrd live, CrdCompatibility report) {
+        if (SchemaRevision.of(live.json()) < crd.oldestRevision() && crd.oldestRevision() < crd.schemaRevision()) {
+            return "install revision " + crd.oldestRevision() + " first, and let its migrations complete";
+        }
+        if (report.changes(Impact.BREAKING).stream().anyMatch(StorageDiff::needsConversion)) {
+            return "add a conversion between the versions, or name the fields that may be lost in Crd.dropping";
+        }
+        var manifest = new CrdManifest(live.json());
+        if (!new CrdManifest(crd.tree()).versions().containsAll(manifest.stored())) {
+            return "run a release that has all of the versions " + manifest.stored()
+                    + " until its storage migration is complete";
+        }
+        return "add a version with the new shape and a conversion, and leave this one as it was. Or,"
                 + " if nothing depends on what would break, apply the new CRD by hand: kubectl apply"
-                + " --server-side --force-conflicts -f (the policy PRINT prints it)" + ifForeign(live));
+                + " --server-side --force-conflicts -f (the policy PRINT prints it)";
     }
 
     private String ifForeign(LiveCrd live) {

@@ -1,15 +1,16 @@
 package io.operatorlib.crd;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.versions.RewriteCheck;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.PacedRequests;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -29,7 +30,7 @@ import org.slf4j.Logger;
  *  other versions in status.storedVersions? ── no ──▶ done
  *    │ yes: wait until every API server knows the CRD
  *    ▼
- *  read a page ──▶ write each of its objects as it is ──▶ record the next page in the CRD ───────┐
+ *  read a page ──▶ check and write each of its objects ──▶ record the next page in the CRD ──────┐
  *    ▲                                                                                            │
  *    └──────────────────────────────── there is a next page ◀────────────────────────────────────┤
  *  status.storedVersions = [that version] ◀── no object was refused, the CRD is unchanged ◀───────┘
@@ -37,15 +38,15 @@ import org.slf4j.Logger;
  *
  * <h2>Guarantees</h2>
  *
- * <p>The migration never sends an object's content: an empty patch makes the API server write what it has stored, so no
- * field can be lost. An object that has changed since it was read was rewritten by that change.
+ * <p>The migration never sends an object's content: an empty patch makes the API server write what it has stored. An object
+ * is written only if {@link RewriteCheck} finds that it keeps every value. An object that has changed since it was read was rewritten by that change.
  * {@code status.storedVersions} is shortened only when every object was written since the last change of the CRD. After
  * a crash, the next run resumes at the page that was recorded last. Writing an object a second time changes nothing.
  *
  * <h2>Limits</h2>
  *
  * <p>Objects are written one at a time. Each write is followed by a pause as long as the write took, and at least
- * 5 ms, so a busy server gets fewer requests. If the API server refuses an object, or the write
+ * 5 ms, so a busy server gets fewer requests. If an object would lose a value, the API server refuses it, or the write
  * fails five times, the object is named and the run ends without shortening {@code status.storedVersions}.
  *
  * @hidden
@@ -66,13 +67,14 @@ public final class StorageMigration {
     private final Scheduler scheduler;
     private final PacedRequests requests;
     private final String fieldManager;
+    private final boolean ownConversion;
 
     /**
      * The result of a run.
      *
      * @param complete whether no object is stored in another version any more
      * @param written the number of objects for which this run has requested a write
-     * @param refused the first objects that were refused, each with the API server's reason
+     * @param refused the first objects that were refused, each with the reason
      * @hidden
      */
     public record Report(boolean complete, long written, List<String> refused) {
@@ -83,6 +85,16 @@ public final class StorageMigration {
 
     /** A migration under the name of a field manager, which leaves no trace in the objects. */
     public StorageMigration(KubeApi api, Scheduler scheduler, String fieldManager) {
+        this(api, scheduler, fieldManager, false);
+    }
+
+    /**
+     * A migration that may rely on this library's conversion where an object cannot be checked.
+     *
+     * @param ownConversion whether the webhook of the CRD is this operator's
+     */
+    public StorageMigration(KubeApi api, Scheduler scheduler, String fieldManager, boolean ownConversion) {
+        this.ownConversion = ownConversion;
         this.client = new KubeClient(api);
         this.scheduler = scheduler;
         this.requests = new PacedRequests(scheduler);
@@ -99,17 +111,23 @@ public final class StorageMigration {
         String to = crd.kind().version();
         while (true) {
             JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
-            boolean complete = stored(live).equals(List.of(to));
-            if (complete || !storage(live).equals(to)) {
+            var manifest = new CrdManifest(live);
+            boolean complete = manifest.stored().equals(List.of(to));
+            if (complete || !manifest.storage().equals(to)) {
                 return tally.report(complete);
             }
             var begun = MigrationProgress.in(live, to);
             if (begun.isEmpty()) {
-                LOG.info("storage migration begins crd={} stored={}", crd, stored(live));
+                LOG.info("storage migration begins crd={} stored={}", crd, manifest.stored());
                 scheduler.sleep(PROPAGATION_DELAY);
-                recordProgress(key, MigrationProgress.beginning(live, to).text());
             }
-            var ended = rewritePages(crd, begun.orElseGet(() -> MigrationProgress.beginning(live, to)), tally);
+            var from = begun.orElseGet(() -> MigrationProgress.beginning(live, to));
+            var reached = rewritePages(crd, new RewriteCheck(client, crd, live), from, tally);
+            if (reached.isEmpty()) {
+                tally.refused.clear();
+                continue;
+            }
+            MigrationProgress ended = reached.get();
             if (ended.refused() > 0) {
                 recordProgress(key, null);
                 LOG.error("storage migration ends incomplete crd={} refused={}", crd, ended.refused());
@@ -139,42 +157,35 @@ public final class StorageMigration {
         }
     }
 
-    /** Rewrites all objects, starting at the given page. */
-    private MigrationProgress rewritePages(Crd crd, MigrationProgress from, Tally tally) throws InterruptedException {
+    /** Rewrites all objects, starting at the given page. Returns empty if the CRD has changed, so that the check is outdated. */
+    private Optional<MigrationProgress> rewritePages(Crd crd, RewriteCheck check, MigrationProgress from, Tally tally)
+            throws InterruptedException {
         var key = new ResourceKey("", crd.name());
         var progress = from;
-        while (true) {
+        while (progress.isValidFor(recordProgress(key, progress.text()))) {
             JsonObject page = page(crd, progress.next());
+            List<JsonObject> objects = Json.objects(page, "items");
             int refused = 0;
-            for (JsonObject object : Json.objects(page, "items")) {
-                Optional<String> refusal = rewrite(crd, object);
-                tally.written++;
+            for (JsonObject object : objects) {
+                Optional<String> refusal = rewrite(crd, check, object, tally);
                 if (refusal.isPresent()) {
                     refused++;
-                    tally.refused(refusal.get());
-                    LOG.warn("an object is not migrated crd={} object={}", crd, refusal.get());
+                    tally.refused(Json.key(object) + ": " + refusal.get());
+                    LOG.warn("an object is not migrated crd={} object={}: {}", crd, Json.key(object), refusal.get());
                 }
             }
-            progress = progress.at(Json.text(page, "metadata", "continue"), refused);
+            progress = progress.at(Json.text(page, "metadata", "continue"), refused, objects.size());
             if (progress.next().isEmpty()) {
-                return progress;
+                return Optional.of(progress);
             }
-            recordProgress(key, progress.text());
+            long left = Json.number(-1, page, "metadata", "remainingItemCount");
+            LOG.info(
+                    "storage migration continues crd={} done={} left={}",
+                    crd,
+                    progress.done(),
+                    left < 0 ? "unknown" : left);
         }
-    }
-
-    private static List<String> stored(JsonObject crd) {
-        return Json.list(crd, "status", "storedVersions").stream()
-                .map(JsonElement::getAsString)
-                .toList();
-    }
-
-    private static String storage(JsonObject crd) {
-        return Json.objects(crd, "spec", "versions").stream()
-                .filter(version -> Json.flag(version, "storage"))
-                .map(version -> Json.text(version, "name"))
-                .findFirst()
-                .orElse("");
+        return Optional.empty();
     }
 
     private JsonObject page(Crd crd, String token) throws InterruptedException {
@@ -193,19 +204,21 @@ public final class StorageMigration {
         }
     }
 
-    /** Rewrites one object. Returns the reason if the API server refuses. */
-    private Optional<String> rewrite(Crd crd, JsonObject object) throws InterruptedException {
-        var meta = new JsonObject();
-        meta.addProperty("uid", Json.uid(object));
-        meta.addProperty("resourceVersion", Json.resourceVersion(object));
-        var emptyPatch = new JsonObject();
-        emptyPatch.add("metadata", meta);
+    /** Rewrites one object. Returns the reason if it would lose a value, or if the API server refuses. */
+    private Optional<String> rewrite(Crd crd, RewriteCheck check, JsonObject object, Tally tally)
+            throws InterruptedException {
+        ResourceKey key = Json.key(object);
         long began = scheduler.nanoTime();
         try {
-            requests.send(() -> client.mergePatch(KindRef.of(crd.kind()), Json.key(object), emptyPatch, fieldManager));
-            return Optional.empty();
+            Optional<String> obstacle = requests.send(() -> check.findObstacle(key, fieldManager, ownConversion));
+            if (obstacle.isEmpty()) {
+                tally.written++;
+                JsonObject patch = RewriteCheck.emptyPatch(object);
+                requests.send(() -> client.mergePatch(KindRef.of(crd.kind()), key, patch, fieldManager));
+            }
+            return obstacle;
         } catch (ApiException e) {
-            return e.conflict() || e.notFound() ? Optional.empty() : Optional.of(Json.key(object) + ": " + e.status());
+            return e.conflict() || (e.notFound() && !e.kindNotServed()) ? Optional.empty() : Optional.of(e.status());
         } finally {
             requests.pauseAfter(began);
         }
@@ -215,7 +228,7 @@ public final class StorageMigration {
     private boolean shortenStoredVersions(ResourceKey key, MigrationProgress progress) throws InterruptedException {
         while (true) {
             JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
-            if (MigrationProgress.beginning(live, progress.to()).generation() != progress.generation()) {
+            if (!progress.isValidFor(live)) {
                 return false;
             }
             var meta = new JsonObject();
@@ -236,7 +249,8 @@ public final class StorageMigration {
         }
     }
 
-    private void recordProgress(ResourceKey key, @Nullable String progress) throws InterruptedException {
+    /** Returns the CRD as it is now. */
+    private JsonObject recordProgress(ResourceKey key, @Nullable String progress) throws InterruptedException {
         var annotations = new JsonObject();
         if (progress == null) {
             annotations.add(MigrationProgress.ANNOTATION, JsonNull.INSTANCE);
@@ -247,6 +261,6 @@ public final class StorageMigration {
         meta.add("annotations", annotations);
         var patch = new JsonObject();
         patch.add("metadata", meta);
-        requests.send(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
+        return requests.send(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
     }
 }

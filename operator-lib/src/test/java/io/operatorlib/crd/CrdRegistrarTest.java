@@ -163,6 +163,14 @@ class CrdRegistrarTest {
     }
 
     @Test
+    void anEstablishedCrdIsServedThoughANameIsTaken() throws Exception {
+        api.reply(200, live("False", "True"));
+        registrar.register(crd);
+
+        assertThat(api.requests).hasSize(1);
+    }
+
+    @Test
     void aRefusalIsReportedClearly() {
         api.reply(404, NOT_THERE)
                 .reply(422, "{\"kind\":\"Status\",\"code\":422,\"reason\":\"Invalid\",\"message\":\"no such rule\"}");

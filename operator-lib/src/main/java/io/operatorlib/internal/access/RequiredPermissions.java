@@ -121,7 +121,7 @@ public final class RequiredPermissions {
             addIn("default", CORE_EVENTS, "", Need.IF_PLANNED, List.of("create", "patch"));
         }
         for (Crd crd : crds) {
-            if (policy == CrdPolicy.APPLY && crd.versions().size() > 1) {
+            if (crd.migratesStorage(policy)) {
                 addIn("", KindRef.of(crd.kind()), "", Need.MIGRATION, List.of("list", "patch"));
             }
         }
@@ -168,13 +168,13 @@ public final class RequiredPermissions {
 
     private void add(Crd crd, CrdPolicy policy) {
         add(CRDS, "", crd.name(), Need.ALWAYS, List.of("get", "watch"));
-        if (policy != CrdPolicy.APPLY) {
-            return;
+        if (policy == CrdPolicy.APPLY) {
+            add(CRDS, "", "", Need.ALWAYS, List.of("create"));
         }
-        add(CRDS, "", "", Need.ALWAYS, List.of("create"));
-        add(CRDS, "", crd.name(), Need.ALWAYS, List.of("patch"));
-        if (crd.versions().size() > 1) {
-            // for storage migration
+        if (policy == CrdPolicy.APPLY || crd.migratesStorage(policy)) {
+            add(CRDS, "", crd.name(), Need.ALWAYS, List.of("patch"));
+        }
+        if (crd.migratesStorage(policy)) {
             add(CRDS, "/status", crd.name(), Need.ALWAYS, List.of("patch"));
             add(KindRef.of(crd.kind()), "", "", Need.ALWAYS, List.of("list", "patch"));
         }

@@ -245,6 +245,10 @@ final class ControllerLoop<S, T> {
     }
 
     private ReconcileResult markAndRun(ReconcileAttempt attempt) throws InterruptedException {
+        Optional<Failure> held = reconciler.findLossByWrite(attempt.key());
+        if (held.isPresent()) {
+            return ReconcileResult.of(new End.Failed(held.get()));
+        }
         return context.marks.update(state.observer.primary(), attempt.key(), state.observer::selected)
                 ? ReconcileResult.of(new End.AwaitingWrites())
                 : run(attempt);

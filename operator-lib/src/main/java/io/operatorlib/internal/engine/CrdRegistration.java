@@ -8,8 +8,11 @@ import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.StorageMigration;
 import io.operatorlib.internal.engine.versions.MetadataMigration;
 import io.operatorlib.internal.engine.versions.MigrationScope;
+import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
@@ -68,23 +71,25 @@ public record CrdRegistration(
     /**
      * Blocks until all CRDs are served, and retries as often as necessary.
      *
+     * @param guard learns of the installed CRDs before the first reconcile
      * @param problem receives the reason why a CRD is not registered, and an empty text once it is
      */
-    void run(KubeApi kube, Scheduler scheduler, Consumer<String> problem) throws InterruptedException {
+    void run(KubeApi kube, Scheduler scheduler, RewriteGuard guard, Consumer<String> problem)
+            throws InterruptedException {
         var registrar = new CrdRegistrar(kube, scheduler, fieldManager, policy);
         for (Crd each : crds) {
             Crd crd = preparation.prepared(each);
             new MetadataMigration(kube, scheduler, fieldManager, scope).runBeforeRegistration(crd);
-            while (!tryRegister(registrar, crd, problem)) {
+            while (!tryRegister(registrar, crd, guard, problem)) {
                 scheduler.sleep(AFTER_REFUSAL);
             }
         }
     }
 
-    private static boolean tryRegister(CrdRegistrar registrar, Crd crd, Consumer<String> problem)
+    private static boolean tryRegister(CrdRegistrar registrar, Crd crd, RewriteGuard guard, Consumer<String> problem)
             throws InterruptedException {
         try {
-            registrar.register(crd);
+            registrar.register(crd, installed -> guard.update(crd, Json.parse(installed)));
             problem.accept("");
             return true;
         } catch (CrdException e) {
@@ -107,14 +112,15 @@ public record CrdRegistration(
      */
     void migrate(KubeApi api, Scheduler scheduler) throws InterruptedException {
         var metadata = new MetadataMigration(api, scheduler, fieldManager, scope);
-        var storage = new StorageMigration(api, scheduler, fieldManager);
         var pending = new ArrayList<Migration>();
         for (Crd crd : crds) {
             // only then do the generated roles cover the resources of all namespaces
-            boolean migratesStorage =
-                    policy == CrdPolicy.APPLY && crd.versions().size() > 1;
+            boolean migratesStorage = crd.migratesStorage(policy);
             pending.add(new Migration(crd, () -> metadata.run(crd, migratesStorage)));
             if (migratesStorage) {
+                boolean ownConversion =
+                        scope.conversionOf(KindRef.of(crd.kind())).isPresent();
+                var storage = new StorageMigration(api, scheduler, fieldManager, ownConversion);
                 pending.add(new Migration(crd, () -> storage.run(crd).complete()));
             }
         }

@@ -150,7 +150,7 @@ public final class Engine implements RunningOperator {
     /** @param exclusive whether other installations have to be excluded; not in a dry run */
     private void begin(boolean exclusive, Work work, Runnable afterwards) {
         try {
-            registration.run(context.unfenced, scheduler, problem -> refused = problem);
+            registration.run(context.unfenced, scheduler, context.rewrites, problem -> refused = problem);
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.claims.ifPresent(claims -> claims.start(context.meters));

@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.engine.shard.Releases;
+import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindDiscovery;
@@ -57,6 +58,7 @@ final class EngineContext {
     final FieldManagers managers;
     final EventRecorder events;
     final FollowedCrds crds;
+    final RewriteGuard rewrites;
 
     /** Both are empty unless the operator is a shard. */
     final Optional<Claims> claims;
@@ -80,6 +82,7 @@ final class EngineContext {
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced);
+        this.rewrites = new RewriteGuard(unfenced);
         var primary = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))
                 .toList();

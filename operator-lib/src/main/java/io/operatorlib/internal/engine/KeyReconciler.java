@@ -278,6 +278,21 @@ final class KeyReconciler<S, T> {
         return report;
     }
 
+    /** Returns why a resource must not be written at all, and reports that in an Event. A deleted one has nothing to lose. */
+    Optional<Failure> findLossByWrite(ResourceKey key) {
+        Optional<Failure> loss = context.rewrites
+                .check(state.observer.primary(), key)
+                .filter(any -> state.observer
+                        .selected(key)
+                        .filter(stored -> !stored.deleting())
+                        .isPresent());
+        loss.ifPresent(why -> {
+            var notes = warning(state.outcomes.failed(key, why, scheduler.now()));
+            state.observer.meta(key).ifPresent(meta -> context.events.record(kind, meta, notes, scheduler.now()));
+        });
+        return loss;
+    }
+
     private static List<Plan.Note> warning(Outcome.Failed failed) {
         return failed.cause() == Outcome.Cause.UNAVAILABLE && failed.times() < LASTING
                 ? List.of()

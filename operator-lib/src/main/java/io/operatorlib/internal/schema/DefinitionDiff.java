@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +16,16 @@ public final class DefinitionDiff {
 
     private final JsonObject before;
     private final JsonObject after;
+    private final Set<String> stored;
+    private final DroppedFields dropped;
     private final List<CrdChange> changes = new ArrayList<>();
 
     public DefinitionDiff(JsonObject before, JsonObject after) {
         this.before = Json.object(before, "spec");
         this.after = Json.object(after, "spec");
         stored = ValueDiff.texts(Json.list(before, "status", "storedVersions"));
+        // what an earlier revision has dropped, a later one may have added again
+        dropped = SchemaRevision.of(after) >= SchemaRevision.of(before) ? DroppedFields.in(after) : DroppedFields.in();
         names();
         conversion();
         if (Json.flag(this.before, "preserveUnknownFields") && !Json.flag(this.after, "preserveUnknownFields")) {
@@ -37,10 +42,8 @@ public final class DefinitionDiff {
                 added(version);
             }
         }
-        storage();
+        changes.addAll(new StorageDiff(new CrdManifest(before), new CrdManifest(after)).changes());
     }
-
-    private final Set<String> stored;
 
     /** The changes, in the order of the fields. */
     public List<CrdChange> changes() {
@@ -141,26 +144,6 @@ public final class DefinitionDiff {
                                 + " an object is written through it");
     }
 
-    private void storage() {
-        String old = storage(before);
-        String now = storage(after);
-        if (!old.isEmpty() && !old.equals(now)) {
-            add(
-                    Impact.RISKY,
-                    now,
-                    "objects are stored in it from now on instead of in " + old
-                            + ": a rollback to a release without this version is not possible");
-        }
-    }
-
-    private static String storage(JsonObject spec) {
-        return Json.objects(spec, "versions").stream()
-                .filter(version -> Json.flag(version, "storage"))
-                .map(version -> Json.text(version, "name"))
-                .findFirst()
-                .orElse("");
-    }
-
     private void version(String name, JsonObject old, JsonObject now) {
         if (Json.flag(old, "served") && !Json.flag(now, "served")) {
             boolean warned = Json.flag(old, "deprecated");
@@ -183,11 +166,27 @@ public final class DefinitionDiff {
         if (!Json.equal(old.get("additionalPrinterColumns"), now.get("additionalPrinterColumns"))) {
             add(Impact.SAFE, name, "kubectl get shows other columns");
         }
-        new SchemaDiff(name, changes)
-                .compare(
-                        Json.object(old, "schema", "openAPIV3Schema"),
-                        Json.object(now, "schema", "openAPIV3Schema"),
-                        "");
+        schemas(name, old, now);
+    }
+
+    private void schemas(String name, JsonObject old, JsonObject now) {
+        JsonObject had = Json.object(old, "schema", "openAPIV3Schema");
+        JsonObject has = Json.object(now, "schema", "openAPIV3Schema");
+        boolean hub = Json.flag(now, "storage");
+        boolean otherRole = Json.flag(old, "storage") != hub
+                && KindSchema.isOwnGeneration(
+                        Json.object(hub ? has : had, "properties", "status", "properties", "observedGeneration"));
+        var found = new ArrayList<CrdChange>();
+        new SchemaDiff(name, found).compare(had, has, "");
+        for (CrdChange change : found) {
+            if (change.what().equals(SchemaDiff.FIELD_REMOVED) && dropped.covers(SchemaDiff.pathOf(change))) {
+                add(Impact.RISKY, change.where(), "field dropped on purpose");
+            } else if (otherRole && change.impact() == Impact.BREAKING && KindSchema.followsFromRole(change)) {
+                add(Impact.RISKY, change.where(), change.what());
+            } else {
+                changes.add(change);
+            }
+        }
     }
 
     private void subresources(String name, JsonObject old, JsonObject now) {

@@ -26,6 +26,7 @@ public final class InstalledSchema {
     private static final Map<Kind<?, ?>, List<Renamed>> RENAMED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Kind<?, ?> kind;
+    private final DroppedFields dropped;
     private final Map<String, JsonObject> byPath = new HashMap<>();
 
     /** A component or a constant that Jackson's annotations change, and how a schema without that change is recognized. */
@@ -33,19 +34,18 @@ public final class InstalledSchema {
 
     /** Indexes the schema of a whole object. */
     public InstalledSchema(Kind<?, ?> kind, JsonObject schema) {
+        this(kind, schema, DroppedFields.in());
+    }
+
+    private InstalledSchema(Kind<?, ?> kind, JsonObject schema, DroppedFields dropped) {
         this.kind = kind;
+        this.dropped = dropped;
         List.of("spec", "status").forEach(part -> index(part, Json.at(schema, "properties", part)));
     }
 
     /** The schema of the kind's version in a CRD; one without fields if the CRD lacks that version. */
     public static InstalledSchema inCrd(Kind<?, ?> kind, JsonObject crd) {
-        return new InstalledSchema(
-                kind,
-                Json.objects(crd, "spec", "versions").stream()
-                        .filter(version -> Json.text(version, "name").equals(kind.version()))
-                        .map(version -> Json.object(version, "schema", "openAPIV3Schema"))
-                        .findFirst()
-                        .orElseGet(JsonObject::new));
+        return new InstalledSchema(kind, new CrdManifest(crd).schema(kind.version()), DroppedFields.in(crd));
     }
 
     private void index(String path, @Nullable JsonElement element) {
@@ -87,6 +87,7 @@ public final class InstalledSchema {
                 .filter(member -> member.path().matches("status\\.(?!(conditions|observedGeneration)\\b).*"))
                 .filter(member -> !byPath.containsKey(member.path()) && prunes(member.parent()))
                 .map(TypeSchemas.Member::path)
+                .filter(path -> !dropped.covers("." + path))
                 .toList();
     }
 

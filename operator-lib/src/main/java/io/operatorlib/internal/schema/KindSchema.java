@@ -3,10 +3,12 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.CrdChange;
 import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The schema of a whole object of a kind.
@@ -120,6 +122,22 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
     static boolean isOwnGeneration(JsonObject schema) {
         return Json.equal(schema, Json.parse(OBSERVED_GENERATION));
     }
+
+    /** Tells whether a hub has this library's schema at a path, whatever the type of its status says. */
+    static boolean isStandardStatus(String path) {
+        return STANDARD_STATUS.matcher(path).matches();
+    }
+
+    /** Tells whether the same types can cause a change, just because their version becomes the hub or stops being it. */
+    static boolean followsFromRole(CrdChange change) {
+        String path = SchemaDiff.pathOf(change);
+        return isStandardStatus(path)
+                || (change.what().equals(SchemaDiff.REQUIRED)
+                        && path.matches("\\.spec|\\.status\\.conditions\\[]\\.[^.]+"));
+    }
+
+    private static final Pattern STANDARD_STATUS = Pattern.compile("\\.status\\.(observedGeneration|conditions"
+            + "(\\[](\\.(type|status|reason|message|lastTransitionTime|observedGeneration))?)?)");
 
     private static final String OBSERVED_GENERATION = """
             {"type": "integer", "format": "int64", "minimum": 0,

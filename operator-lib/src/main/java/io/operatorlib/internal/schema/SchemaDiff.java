@@ -19,6 +19,9 @@ public final class SchemaDiff {
     /** The change of a field that the API server no longer stores. */
     public static final String FIELD_REMOVED = "field removed";
 
+    static final String REQUIRED = "required now";
+    static final String TYPE_CHANGED = "type changed from ";
+
     private static final List<String> DOCUMENTING = List.of("description", "title", "example", "externalDocs");
     private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf", "not");
 
@@ -51,6 +54,12 @@ public final class SchemaDiff {
         changes.add(new CrdChange(impact, path.isEmpty() ? version : version + " " + path, what));
     }
 
+    /** The path of a change, without its version; empty for the whole object. */
+    static String pathOf(CrdChange change) {
+        int space = change.where().indexOf(' ');
+        return space < 0 ? "" : change.where().substring(space + 1);
+    }
+
     /** Adds the changes between the two schemas at a path. */
     void compare(JsonObject old, JsonObject desired, String path) {
         if (Json.equal(old, desired)) {
@@ -64,7 +73,7 @@ public final class SchemaDiff {
         String next = type(now);
         if (!type.equals(next)) {
             boolean wider = wider(type, next);
-            add(wider ? Impact.SAFE : Impact.BREAKING, path, "type changed from " + type + " to " + next);
+            add(wider ? Impact.SAFE : Impact.BREAKING, path, TYPE_CHANGED + type + " to " + next);
             if (!wider || next.equals("anything")) {
                 return;
             }
@@ -217,7 +226,7 @@ public final class SchemaDiff {
                 add(
                         defaulted ? Impact.SAFE : Impact.BREAKING,
                         path + "." + name,
-                        defaulted ? "required, with a default" : "required now");
+                        defaulted ? "required, with a default" : REQUIRED);
             } else if (!defaulted && Json.object(before, name).has("default")) {
                 add(Impact.BREAKING, path + "." + name, "required, and no longer defaulted");
             }

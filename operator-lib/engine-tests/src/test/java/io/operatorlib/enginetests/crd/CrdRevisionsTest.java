@@ -5,6 +5,7 @@ import static io.operatorlib.enginetests.crd.RollbackTest.OLD;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Operator;
+import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.enginetests.conversion.Websites;
@@ -57,9 +58,15 @@ class CrdRevisionsTest {
     void aVersionIsASpokeBeforeItBecomesTheHub() {
         verify(Crd.hub(Websites.V1).revision(1));
         assertFails(Websites.CRD.revision(2), "release v2 as a spoke first");
-        assertFails(Crd.hub(Websites.V1).spoke(CrdVersion.of(Websites.V2)).revision(2), "commit the file");
-        assertFails(Websites.CRD.revision(3), "commit the file");
-        verify(Websites.CRD.revision(3));
+        var webhook = ConversionWebhook.service("default", "websites", 443, "/convert");
+        assertFails(
+                Crd.hub(Websites.V1)
+                        .spoke(CrdVersion.of(Websites.V2))
+                        .convertedBy(webhook)
+                        .revision(2),
+                "commit the file");
+        assertFails(Websites.CRD.convertedBy(webhook).revision(3), "commit the file");
+        verify(Websites.CRD.convertedBy(webhook).revision(3));
     }
 
     @Test

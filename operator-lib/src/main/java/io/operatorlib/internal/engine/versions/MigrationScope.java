@@ -60,7 +60,7 @@ public record MigrationScope(
                 .toList();
     }
 
-    Optional<Conversion<?, ?>> conversionOf(KindRef kind) {
+    public Optional<Conversion<?, ?>> conversionOf(KindRef kind) {
         return conversions.stream()
                 .filter(conversion -> KindRef.of(conversion.hub()).equals(kind))
                 .findFirst();

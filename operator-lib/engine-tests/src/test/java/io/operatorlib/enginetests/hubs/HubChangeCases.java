@@ -1,0 +1,301 @@
+package io.operatorlib.enginetests.hubs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Releases that move the storage of {@link Notes} to v2, on any API server. */
+abstract class HubChangeCases {
+    static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
+
+    /** Half of them are more than a page, so that the second operator has something to skip. */
+    private static final int RESOURCES = Integer.getInteger("operatorlib.crd.migrated", 240);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2).plusSeconds(RESOURCES / 4);
+
+    final Notes notes;
+    private @Nullable RunningOperator running;
+
+    HubChangeCases(String group) {
+        notes = new Notes(group);
+    }
+
+    abstract KubeApi api();
+
+    abstract Scheduler scheduler();
+
+    abstract RunningOperator start(Operator operator, UnaryOperator<KubeApi> network);
+
+    /** Returns the URL at which the API server reaches this conversion. */
+    abstract String route(Conversion<?, ?> conversion);
+
+    @Test
+    void aSpokeWithItsOwnConditionsBecomesTheHubAndKeepsARenamedField() throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.added()).controller(Notes.controller(notes.v1())));
+        upgrade(converting(notes.promoted()).controller(Notes.controller(notes.v2())));
+
+        awaitMigration();
+        awaitReconciledIn("v2", "full");
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @Test
+    void aHubThatWouldLoseAFieldIsRefusedUntilTheFieldIsDropped() throws InterruptedException {
+        storeInV1();
+        register(notes.first().spoke(CrdVersion.of(notes.v2()).strict()).revision(2));
+
+        assertThatThrownBy(() -> register(notes.promoted()))
+                .hasMessageContaining("v1 .spec.message: lost when an object is stored in v2 without a conversion")
+                .hasMessageContaining("Crd.dropping");
+        assertThat(installed().storage()).isEqualTo("v1");
+
+        upgrade(operator(notes.promoted().dropping(".spec.message")));
+        awaitMigration();
+    }
+
+    @Test
+    void underSuchACrdOfAnotherProgramOnlyResourcesWithoutTheFieldAreWritten() throws InterruptedException {
+        storeInV1();
+        install(notes.promoted());
+        Crd crd = notes.promoted().migratingStorage();
+        upgrade(operator(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+
+        awaitReconciledIn("v2", "plain");
+        awaitWarning();
+        assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+
+        client().mergePatch(KindRef.of(notes.v2()), key("full"), Json.parse("{spec: {text: hello}}"), "user");
+        awaitReconciledIn("v2", "full");
+        upgrade(operator(crd).crdPolicy(CrdPolicy.CHECK));
+        awaitMigration();
+    }
+
+    @Test
+    void aVersionThatCannotBeReadIsNotMigratedBlindly() throws InterruptedException {
+        storeInV1();
+        install(notes.promoted());
+        assertThatThrownBy(() -> register(notes.unserved())).hasMessageContaining("v1 .spec.message: lost");
+        install(notes.unserved());
+
+        assertThatMigrationStops(notes.unserved(), "default/full: .spec.message of v1 may be lost", "default/plain: ");
+    }
+
+    @Test
+    void aReleaseStartsAfterALaterOneHasDroppedItsField() throws InterruptedException {
+        register(notes.first());
+        Crd next = Crd.hub(notes.kind("v1", Notes.Spec.class)).revision(2);
+        assertThatThrownBy(() -> register(next)).hasMessageContaining("field removed");
+        register(next.dropping(".spec.message"));
+
+        upgrade(operator(notes.first()));
+    }
+
+    @Test
+    void aRefusedSkipNamesTheRevisionToInstallFirst() throws InterruptedException {
+        register(notes.first());
+
+        assertThatThrownBy(() -> register(notes.removed().upgradesFrom(4)))
+                .hasMessageContaining("install revision 4 first");
+    }
+
+    @Test
+    void anOperatorThatIsKilledHalfwayUnderAWriterLosesNoValue() throws InterruptedException {
+        storeInV1();
+        var declared = new HashMap<>(Map.of("full", "hello", "plain", ""));
+        for (int i = 0; declared.size() < RESOURCES; i++) {
+            create("note-" + i, "message: first-" + i);
+            declared.put("note-" + i, "first-" + i);
+        }
+        var edits = new AtomicInteger();
+        Runnable writer = () -> {
+            int edit = edits.incrementAndGet();
+            String name = "note-" + (edit * 7919L % (RESOURCES - 2));
+            boolean old = edit % 2 == 0;
+            var patch = Json.parse("{spec: {%s: edit-%d}}".formatted(old ? "message" : "text", edit));
+            client().mergePatch(KindRef.of(old ? notes.v1() : notes.v2()), key(name), patch, "writer");
+            declared.put(name, "edit-" + edit);
+        };
+        var traffic = new MigrationTraffic();
+        long began = scheduler().nanoTime();
+
+        upgrade(converting(notes.promoted()), api -> traffic.until(RESOURCES / 2, api));
+        await(() -> assertThat(traffic.writes).hasPositiveValue());
+        await(() -> {
+            writer.run();
+            assertThat(traffic.writes).hasValue(RESOURCES / 2);
+        });
+        String progress = Json.text(installed().json(), "metadata", "annotations", "operatorlib.io/storage-migration");
+        assertThat(Json.number(0, Json.parse(progress), "done")).isGreaterThanOrEqualTo(RESOURCES / 2 - 100);
+        assertThat(installed().stored()).contains("v1");
+        upgrade(converting(notes.promoted()), api -> traffic.until(Integer.MAX_VALUE, api));
+        await(() -> {
+            writer.run();
+            assertThat(installed().stored()).containsExactly("v2");
+        });
+        System.out.printf(
+                "migration: resources=%d edits=%s reads=%s dryRuns=%s writes=%s largestPage=%s seconds=%.0f%n",
+                RESOURCES,
+                edits,
+                traffic.reads,
+                traffic.dryRuns,
+                traffic.writes,
+                traffic.largestPage,
+                (scheduler().nanoTime() - began) / 1e9);
+
+        stopOperator();
+        install(notes.removed()); // an object that is still stored in v1 now fails the list
+        var found = new HashMap<String, String>();
+        client().list(
+                        ListQuery.all(KindRef.of(notes.v2())),
+                        note -> found.put(Json.key(note).name(), Json.text(note, "spec", "text")));
+        assertThat(found).isEqualTo(declared);
+        assertThat(traffic.largestPage).hasValue(100);
+        assertThat(traffic.writes).as("at most one page twice").hasValueLessThanOrEqualTo(RESOURCES + 100);
+        assertThat(traffic.reads.get() + traffic.dryRuns.get()).isLessThan((int) (2.1 * (RESOURCES + 100)));
+    }
+
+    KubeClient client() {
+        return new KubeClient(api());
+    }
+
+    Operator operator(Crd crd) {
+        return Operator.named("notes").crd(crd);
+    }
+
+    Operator converting(Crd crd) {
+        Conversion<?, ?> conversion = notes.conversionFor(crd);
+        return operator(crd)
+                .webhookServer(
+                        ConversionServer.at(route(conversion), notes.group().replace('.', '-'))
+                                .namespace("default")
+                                .converting(conversion));
+    }
+
+    void storeInV1() throws InterruptedException {
+        register(notes.first());
+        await(() -> create("full", "message: hello"));
+        create("plain", "size: 1");
+    }
+
+    private void create(String name, String spec) {
+        var note = Json.parse("{metadata: {name: %s}, spec: {%s}}".formatted(name, spec));
+        client().create(KindRef.of(notes.v1()), "default", note, "user");
+    }
+
+    private static ResourceKey key(String name) {
+        return new ResourceKey("default", name);
+    }
+
+    String read(Kind<?, ?> version, String name, String... path) {
+        return Json.text(client().get(KindRef.of(version), key(name)), path);
+    }
+
+    private void register(Crd crd) throws InterruptedException {
+        new CrdRegistrar(api(), scheduler(), "notes").register(crd);
+    }
+
+    /** Replaces the CRD without any check, as Helm does. */
+    void install(Crd crd) throws InterruptedException {
+        JsonObject manifest = Json.parse(crd.json());
+        await(() -> {
+            Json.object(manifest, "metadata")
+                    .addProperty(
+                            "resourceVersion", Json.resourceVersion(installed().json()));
+            client().replace(CRDS, Json.key(manifest), manifest, "helm");
+        });
+    }
+
+    CrdManifest installed() {
+        return new CrdManifest(client().get(CRDS, new ResourceKey("", "notes." + notes.group())));
+    }
+
+    void upgrade(Operator operator) throws InterruptedException {
+        upgrade(operator, api -> api);
+    }
+
+    void upgrade(Operator operator, UnaryOperator<KubeApi> network) throws InterruptedException {
+        stopOperator();
+        RunningOperator next = start(operator, network);
+        running = next;
+        await(() -> assertThat(next.ready()).as("%s", next.problems()).isTrue());
+    }
+
+    void stopOperator() throws InterruptedException {
+        if (running != null) {
+            assertThat(running.stop(PATIENCE)).isTrue();
+            running = null;
+        }
+    }
+
+    private void assertThatMigrationStops(Crd crd, String... refusals) throws InterruptedException {
+        var report = new StorageMigration(api(), scheduler(), "notes").run(crd);
+        assertThat(report.complete()).isFalse();
+        assertThat(report.refused())
+                .zipSatisfy(List.of(refusals), (is, start) -> assertThat(is).startsWith(start));
+        assertThat(installed().stored()).contains("v1");
+    }
+
+    void awaitMigration() throws InterruptedException {
+        await(() -> assertThat(installed().stored()).containsExactly("v2"));
+    }
+
+    void awaitReconciledIn(String version, String name) throws InterruptedException {
+        await(() -> assertThat(read(notes.v1(), name, "status", "writtenIn")).isEqualTo(version));
+    }
+
+    void awaitWarning() throws InterruptedException {
+        await(() -> {
+            var events = new ArrayList<String>();
+            client().list(ListQuery.all(KindRef.assumed("v1", "Event")), event -> events.add(event.toString()));
+            assertThat(events)
+                    .anySatisfy(
+                            event -> assertThat(event).contains(notes.group(), ".spec.message of v1 would be lost"));
+        });
+    }
+
+    void await(Runnable check) throws InterruptedException {
+        long end = scheduler().nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                check.run();
+                return;
+            } catch (AssertionError | ApiException e) {
+                if (scheduler().nanoTime() - end > 0) {
+                    throw e;
+                }
+                scheduler().sleep(Duration.ofMillis(200));
+            }
+        }
+    }
+}

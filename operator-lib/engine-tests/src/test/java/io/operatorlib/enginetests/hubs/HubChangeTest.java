@@ -1,0 +1,105 @@
+package io.operatorlib.enginetests.hubs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.crd.ConversionWebhook;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.yaml.YamlReader;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class HubChangeTest extends HubChangeCases {
+    private final Sim sim = Sim.seeded(1);
+    private final ApiServer server = ApiServer.create(sim.scheduler());
+    private int releases;
+
+    HubChangeTest() {
+        super("example.com");
+        sim.allowRepeatedEffects();
+    }
+
+    @AfterEach
+    void close() {
+        sim.close();
+    }
+
+    @Override
+    KubeApi api() {
+        return server.as(Caller.ADMIN);
+    }
+
+    @Override
+    Scheduler scheduler() {
+        return sim.scheduler();
+    }
+
+    /** Each release has only its generated roles. */
+    @Override
+    RunningOperator start(Operator operator, UnaryOperator<KubeApi> network) {
+        String user = "release-" + ++releases;
+        YamlReader.KUBECTL.objects(operator.rbacManifests()).forEach(role -> grant(role, user));
+        var started = new ArrayList<RunningOperator>();
+        sim.process(user, () -> server.as(Caller.user(user)), ports -> {
+            OperatorEnvironment given = ports.environment();
+            started.add(operator.start(OperatorEnvironment.of(network.apply(given.kubeApi()), given.scheduler())));
+        });
+        sim.eventually(Duration.ofMinutes(1), "the operator has started", () -> !started.isEmpty());
+        return started.get(0);
+    }
+
+    private void grant(JsonObject role, String user) {
+        String kind = Json.text(role, "kind");
+        String name = Json.key(role).name() + "-" + user;
+        String namespace = Json.key(role).namespace();
+        Json.object(role, "metadata").addProperty("name", name);
+        client().create(KindRef.assumed("rbac.authorization.k8s.io/v1", kind), namespace, role, "administrator");
+        var binding =
+                Json.parse("{metadata: {name: %s}, roleRef: {kind: %s, name: %s}, subjects: [{kind: User, name: %s}]}"
+                        .formatted(name, kind, name, user));
+        client().create(
+                        KindRef.assumed("rbac.authorization.k8s.io/v1", kind + "Binding"),
+                        namespace,
+                        binding,
+                        "administrator");
+    }
+
+    @Override
+    String route(Conversion<?, ?> conversion) {
+        var reviews = ConversionReviews.of(List.of(conversion));
+        server.webhooks((config, review) -> reviews.answer(review));
+        return "https://notes.invalid:9443";
+    }
+
+    @Test
+    void underCheckTheStorageIsMigratedOnlyOnRequest() throws InterruptedException {
+        storeInV1();
+        Crd crd = notes.unserved();
+        install(crd.convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
+        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK));
+        sim.pass(Duration.ofMinutes(1));
+        assertThat(installed().stored()).contains("v1");
+
+        upgrade(converting(crd.migratingStorage()).crdPolicy(CrdPolicy.CHECK).namespaces(List.of("kube-public")));
+
+        awaitMigration();
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+}

@@ -1,0 +1,42 @@
+package io.operatorlib.enginetests.hubs;
+
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
+import io.operatorlib.spi.KubeApi;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Counts the requests of an operator for notes, and cuts it off for good after a number of writes, as a kill does. */
+final class MigrationTraffic {
+    final AtomicInteger reads = new AtomicInteger();
+    final AtomicInteger dryRuns = new AtomicInteger();
+    final AtomicInteger writes = new AtomicInteger();
+    final AtomicInteger largestPage = new AtomicInteger();
+
+    KubeApi until(int lastWrite, KubeApi api) {
+        return new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                if (writes.get() >= lastWrite) {
+                    throw new NoReplyException("the process was killed");
+                }
+                ApiResponse response = api.send(request);
+                if (request.method() == ApiRequest.Method.PATCH
+                        && request.path().contains("/notes/")) {
+                    (request.query().containsKey("dryRun") ? dryRuns : writes).incrementAndGet();
+                } else if (request.method() == ApiRequest.Method.GET
+                        && request.path().endsWith("/notes")) {
+                    reads.incrementAndGet();
+                    int limit = Integer.parseInt(request.query().getOrDefault("limit", "" + Integer.MAX_VALUE));
+                    largestPage.accumulateAndGet(request.query().containsKey("fieldSelector") ? 1 : limit, Math::max);
+                }
+                return response;
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        };
+    }
+}

@@ -1,0 +1,65 @@
+package io.operatorlib.internal.schema;
+
+import io.operatorlib.crd.CrdChange;
+import io.operatorlib.crd.CrdChange.Impact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a new CRD does to the objects that are stored in another version than its hub. */
+public record StorageDiff(CrdManifest before, CrdManifest after) {
+    private static final String UNCONVERTED = " without a conversion";
+
+    /** Whether any object has such unnamed fields shows only in the cluster, where each is checked before it is written. */
+    private static final Set<String> UNNAMED = Set.of(".*", ".spec.*", ".status.*");
+
+    /** Tells whether a change is one of this class that a conversion webhook would prevent. */
+    public static boolean needsConversion(CrdChange change) {
+        return change.what().endsWith(UNCONVERTED);
+    }
+
+    List<CrdChange> changes() {
+        var changes = new ArrayList<CrdChange>();
+        String hub = after.storage();
+        boolean moved = !before.storage().isEmpty() && !before.storage().equals(hub);
+        if (moved) {
+            changes.add(new CrdChange(
+                    Impact.RISKY,
+                    hub,
+                    "objects are stored in it from now on instead of in " + before.storage()
+                            + ": a rollback to a release without this version is not possible"));
+        }
+        var stored = new TreeSet<>(before.stored());
+        stored.add(before.storage());
+        stored.retainAll(after.versions()); // the removal of a stored version is reported as such
+        stored.remove(hub);
+        for (String version : stored) {
+            // once a version is not served, no client can read the values that only it has
+            if (after.convertsByPruning() && (moved || (before.serves(version) && !after.serves(version)))) {
+                compare(version, hub, changes);
+            }
+        }
+        return changes;
+    }
+
+    private void compare(String version, String hub, List<CrdChange> changes) {
+        String when = " when an object is stored in " + hub + UNCONVERTED;
+        var lost = new LostFields(before.schema(version), DroppedFields.in(after.json()));
+        for (String path : lost.findMissingIn(after.schema(hub))) {
+            Impact impact = UNNAMED.contains(path) ? Impact.RISKY : Impact.BREAKING;
+            changes.add(new CrdChange(impact, version + " " + path, "lost" + when));
+        }
+        var differences = new ArrayList<CrdChange>();
+        new SchemaDiff(version, differences).compare(before.schema(version), after.schema(hub), "");
+        for (CrdChange change : differences) {
+            if (change.impact() == Impact.BREAKING
+                    && !change.what().equals(SchemaDiff.FIELD_REMOVED)
+                    && !KindSchema.followsFromRole(change)) {
+                // a value outside of new bounds stays, but one of another type can be neither read nor written
+                Impact impact = change.what().startsWith(SchemaDiff.TYPE_CHANGED) ? Impact.BREAKING : Impact.RISKY;
+                changes.add(new CrdChange(impact, change.where(), change.what() + when));
+            }
+        }
+    }
+}

@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
@@ -82,9 +83,15 @@ class ExamplesUpgradeIT {
         }
     }
 
-    @Test
-    void noPodRestartsNoJobRunsAgainAndNoPasswordChanges() throws Exception {
-        String released = classPathOf(Releases.named("f42bc985").checkout());
+    /** The first release with both examples, whose stored values are migrated, and the last one. */
+    static List<Releases.Release> releases() {
+        return List.of(Releases.named("f42bc985"), Releases.last());
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void noPodRestartsNoJobRunsAgainAndNoPasswordChanges(Releases.Release release) throws Exception {
+        String released = classPathOf(release.checkout());
         ChildProcess operators = startOperators(released);
         declare(PORTALS, "portal", "{'instances':2}");
         declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");

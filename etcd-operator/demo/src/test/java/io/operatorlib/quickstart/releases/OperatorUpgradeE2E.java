@@ -27,13 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Checkout;
 import testsupport.Programs;
 import testsupport.Releases;
 
 /**
- * From the last release to this build and back, with the commands of the manual. It uses Helm 4, whose server-side apply can
+ * From an earlier release to this build and back, with the commands of the manual. It uses Helm 4, whose server-side apply can
  * conflict with the operator; {@code -Doperatorlib.upgrade.helm3=true} selects Helm 3.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -43,7 +44,10 @@ class OperatorUpgradeE2E {
     private static final String CLUSTERS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdclusters";
     private static final String CORE = "/api/v1/namespaces/default/";
 
-    /** The only object that this build adds. A release that does not keep it up to date has to delete it. */
+    /** The last release without encrypted backups and without the spare CA. */
+    private static final String BEFORE_ENCRYPTION = "f42bc985";
+
+    /** A release that does not keep this Secret up to date has to delete it. */
     private static final String SPARE = "db-ca-spare";
 
     /** Fields with a type of Kubernetes, of which one value is enough. */
@@ -56,7 +60,7 @@ class OperatorUpgradeE2E {
     private static final String FIRST_HELM =
             "helm install etcd-operator etcd-operator/deploy/chart -n etcd-operator --create-namespace --set image=$IMAGE";
 
-    /** New resources have the default status of today's CRDs, which the last release has to read and replace. */
+    /** New resources have the default status of today's CRDs, which the earlier release has to read and replace. */
     private static final String REPORT_ON_DEFAULT_STATUS = """
             printf '%s\\napiVersion: etcd.database.coreos.com/v1\\nkind: %s\\nmetadata: {name: late}\\nspec: %s\\n' \\
               --- EtcdCluster '{size: 1, version: 3.6.16, paused: true}' --- EtcdBackup {} --- EtcdRestore {} > late.yaml
@@ -80,10 +84,23 @@ class OperatorUpgradeE2E {
             kubectl get cronjob/encrypted-backup -o yaml
             """;
 
+    private static final String SCHEDULE_TAKEN_OVER = """
+            kubectl wait cronjob/encrypted-backup --timeout=3m \\
+              "--for=jsonpath={.spec.jobTemplate.spec.template.spec.containers[0].image}=$IMAGE"
+            kubectl get cronjob/encrypted-backup -o yaml
+            """;
+
+    static List<Arguments> upgrades() {
+        return List.of(
+                Arguments.of("kubectl", Releases.last()),
+                Arguments.of("helm", Releases.last()),
+                Arguments.of("kubectl", Releases.named(BEFORE_ENCRYPTION)));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"kubectl", "helm"})
-    void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(String tool, @TempDir Path folder)
-            throws Exception {
+    @MethodSource("upgrades")
+    void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(
+            String tool, Releases.Release from, @TempDir Path folder) throws Exception {
         boolean helm = tool.equals("helm");
         Files.writeString(
                 folder.resolve("clusters.yaml"),
@@ -91,16 +108,16 @@ class OperatorUpgradeE2E {
                         .replace("ETCD_VERSION", BuildOutput.programs().etcds().lastKey()));
         try (var cluster = new ClusterOfReleases(
                 folder, Boolean.getBoolean("operatorlib.upgrade.helm3") ? Programs.helm() : Programs.helm4())) {
-            Release last = cluster.add("last", Releases.last().checkout());
+            Release earlier = cluster.add("earlier", from.checkout());
             Release today = cluster.add("today", Checkout.ROOT);
-            cluster.run(last, helm ? FIRST_HELM : FIRST_APPLY);
-            cluster.startNode(last);
-            cluster.awaitOperator(last);
-            cluster.run(last, "kubectl apply --validate=ignore -f ../clusters.yaml");
+            cluster.run(earlier, helm ? FIRST_HELM : FIRST_APPLY);
+            cluster.startNode(earlier);
+            cluster.awaitOperator(earlier);
+            cluster.run(earlier, "kubectl apply --validate=ignore -f ../clusters.yaml");
             awaitReconciled(cluster);
 
             change(cluster, today, command("Upgrade the operator", helm));
-            // adds the fields that the last release lacks
+            // adds the fields that the earlier release lacks
             cluster.run(today, "kubectl apply -f ../clusters.yaml");
             assertEveryFieldIsSet(cluster);
             var crds = describeCrds(cluster);
@@ -108,12 +125,17 @@ class OperatorUpgradeE2E {
 
             awaitSpare(cluster, true);
             cluster.run(today, ENCRYPTED_SCHEDULE);
-            change(cluster, last, command("Roll back the operator", helm));
-            awaitSpare(cluster, false);
-            assertThat(cluster.run(last, SCHEDULE_AFTER_ROLLBACK))
-                    .as("the last release cannot encrypt, so it must leave the CronJob as it is")
-                    .contains("--keys", today.image());
-            cluster.run(last, REPORT_ON_DEFAULT_STATUS);
+            change(cluster, earlier, command("Roll back the operator", helm));
+            if (from.name().equals(BEFORE_ENCRYPTION)) {
+                awaitSpare(cluster, false);
+                assertThat(cluster.run(earlier, SCHEDULE_AFTER_ROLLBACK))
+                        .as("that release cannot encrypt, so it must leave the CronJob as it is")
+                        .contains("--keys", today.image());
+            } else {
+                assertThat(cluster.run(earlier, SCHEDULE_TAKEN_OVER)).contains("--keys");
+                awaitSpare(cluster, true);
+            }
+            cluster.run(earlier, REPORT_ON_DEFAULT_STATUS);
             assertThat(describeCrds(cluster)).isEqualTo(crds);
             change(cluster, today, command("Upgrade the operator", helm));
 

@@ -9,9 +9,11 @@ spec:
       - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
       - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [configmaps]}
   validations:
+    # The operator tries a pod by a dry run before it deletes the former one.
     - message: no member gets a pod, except one that restores data
       expression: >-
         object.kind != 'Pod' || object.metadata.?annotations[?'etcd.database.coreos.com/restore'].hasValue()
+        || (request.dryRun && object.metadata.?labels.?etcd_cluster.hasValue())
     - message: the restored member does not replace the old one
       expression: >-
         object.metadata.name != 'fetched-latch'

@@ -72,7 +72,7 @@ final class StoredObjects {
             List<String> hosts = key.name().equals("db-members")
                     ? List.of("*.db." + key.namespace() + ".svc", "db-client." + key.namespace() + ".svc")
                     : List.of();
-            var own = key.name().equals("db-ca") ? authority : authority.issue(key.name(), hosts, now, YEAR);
+            var own = key.name().matches("db-ca(-spare)?") ? authority : authority.issue(key.name(), hosts, now, YEAR);
             Json.object(secret, "data").asMap().replaceAll((name, placeholder) -> {
                 String text = switch (name) {
                     case "ca.crt" -> authority.chain();
@@ -168,13 +168,17 @@ final class StoredObjects {
         for (JsonObject member : Json.objects(cluster, "status", "members")) {
             JsonObject pod = find("Pod", Json.text(member, "name")).orElseThrow();
             clusterId = Json.text(pod, "metadata", "annotations", "etcd.database.coreos.com/cluster-id");
+            // the status has neither ID nor version of a member that did not answer
+            boolean answered = member.has("id");
+            String id = answered ? Json.text(member, "id") : readSeedId(cluster, Json.text(member, "name"));
+            String version = Json.text(answered ? member : Json.object(cluster, "spec"), "version");
             members.add(new Membership.Member(
-                    Long.parseUnsignedLong(Json.text(member, "id"), 16),
+                    Long.parseUnsignedLong(id, 16),
                     Json.text(member, "name"),
                     pod.toString().replaceFirst(".*--initial-advertise-peer-urls=([^\"]*).*", "$1"),
                     true,
-                    false,
-                    new Membership.Serving(Json.text(member, "version"), List.of())));
+                    Json.text(member, "role").equals("Learner"),
+                    new Membership.Serving(version, List.of())));
         }
         int minor = Integer.parseInt(Json.text(cluster, "spec", "version").split("\\.", -1)[1]);
         var named = NamedSecrets.read(
@@ -196,5 +200,11 @@ final class StoredObjects {
                 .externalState(Databases.class, ExternalState.known(Databases.NONE))
                 .externalState(Survivors.class, ExternalState.known(Survivors.NONE))
                 .build();
+    }
+
+    private String readSeedId(JsonObject cluster, String member) {
+        JsonObject record =
+                find("ConfigMap", Json.key(cluster).name() + "-latch").orElseThrow();
+        return Json.text(record, "data", member).replaceFirst(".* ", "");
     }
 }

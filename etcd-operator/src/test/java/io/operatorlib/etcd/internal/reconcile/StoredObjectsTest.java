@@ -2,10 +2,12 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
@@ -16,6 +18,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.continuous.ContinuousBackup;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.restore.Restoration;
@@ -26,10 +29,12 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -46,6 +51,8 @@ final class StoredObjectsTest {
 
     /** Each round stores one annotation that an earlier release did not have. */
     private static final int ROUNDS = 6;
+
+    private static final String DURING_UNDO = "0.2.0/restored-and-undone.yaml.gz";
 
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
@@ -125,8 +132,12 @@ final class StoredObjectsTest {
         }
     }
 
+    static Stream<String> filesAtRest() throws IOException {
+        return files().stream().filter(file -> !Path.of(file).equals(Path.of(DURING_UNDO)));
+    }
+
     @ParameterizedTest
-    @MethodSource("files")
+    @MethodSource("filesAtRest")
     void everyClusterIsTakenOverWithoutARestart(String file) throws IOException {
         var stored = new StoredObjects(file).withCertificates();
         assertThat(stored.ofKind("EtcdCluster")).isNotEmpty();
@@ -183,7 +194,10 @@ final class StoredObjectsTest {
                 .hasSameSizeAs(stored.ofKind("EtcdRestore"))
                 .allMatch(request ->
                         Restoration.isFinished(BootstrapRecord.find(cluster).orElseThrow(), request));
+        assertRestoresKeepTheirResults(stored);
+    }
 
+    private static void assertRestoresKeepTheirResults(StoredObjects stored) {
         var restores = Restores.controller(IMAGE);
         for (JsonObject restore : stored.ofKind("EtcdRestore")) {
             var seen = stored.observe(restores, restore).build();
@@ -210,5 +224,70 @@ final class StoredObjectsTest {
 
         assertThat(changes(clusters, stored.observeServing(clusters, cluster)).toString())
                 .contains("moveLeaderAt");
+    }
+
+    @Test
+    void anUndoUnderWayGoesOnWithItsLearnerAndTheRestoreBeforeItIsNotRepeated() throws IOException {
+        var stored = new StoredObjects(DURING_UNDO).withCertificates();
+        var cluster =
+                stored.observeServing(clusters, stored.ofKind("EtcdCluster").get(0));
+        var record = BootstrapRecord.find(cluster).orElseThrow();
+
+        assertKept(
+                "restoration",
+                Json.parse(Json.text(Codec.SHARED.encode(record), "metadata", "annotations", Restoration.ANNOTATION)),
+                new Gson().toJsonTree(Restoration.find(record).orElseThrow()));
+        assertThat(cluster.watched(RestoreRequest.class))
+                .filteredOn(request -> Restoration.isFinished(record, request))
+                .map(RestoreRequest::restore)
+                .containsExactly("db-restore-20261230-021541");
+        assertThat(changes(clusters, cluster))
+                .filteredOn(step -> !(step instanceof Step.Patch))
+                .singleElement()
+                .asString()
+                .containsIgnoringCase("promote");
+        assertRestoresKeepTheirResults(stored);
+    }
+
+    @Test
+    void aContinuousBackupKeepsItsUploaderAndItsSchedule() throws IOException {
+        var stored = new StoredObjects("0.2.0/encrypted-continuous.yaml.gz");
+        stored.all.addAll(
+                YamlReader.KUBECTL.objects(Files.readString(StoredObjects.FOLDER.resolve("0.2.0/uploader.yaml"))));
+        var image = OperatorImage.named("localhost/etcd-operator:0.2.0-SNAPSHOT");
+        var backups = ContinuousBackup.addTo(Backups.controller(image), image, url -> "");
+        var seen = stored.observe(backups, stored.ofKind("EtcdBackup").get(0));
+        backups.observations().forEach(polled -> leavePending(seen, polled.type()));
+
+        var steps = ClusterFixture.flatten(Objects.requireNonNull(backups.reconciler())
+                        .reconcile(seen.build())
+                        .steps())
+                .toList();
+
+        assertThat(steps).noneMatch(step -> step instanceof Step.Delete);
+        for (String kind : List.of("Deployment", "CronJob")) {
+            JsonElement applied = steps.stream()
+                    .flatMap(step -> step instanceof Step.Apply apply ? Stream.of(apply.object()) : Stream.empty())
+                    .filter(object -> object.getClass().getSimpleName().equals("V1" + kind))
+                    .map(Codec.SHARED::encode)
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(describeProgram(applied))
+                    .isEqualTo(describeProgram(stored.ofKind(kind).get(0)))
+                    .contains("--keys");
+        }
+    }
+
+    private static <E> void leavePending(Observed.Builder<?, ?> seen, Class<E> type) {
+        seen.externalState(type, ExternalState.pending("it is not in the file"));
+    }
+
+    /** The name of a workload, its immutable selector, and the arguments that say what it stores where. */
+    private static String describeProgram(JsonElement workload) {
+        JsonObject spec = Json.object(workload, "spec");
+        JsonObject inner = spec.has("jobTemplate") ? Json.object(spec, "jobTemplate", "spec") : spec;
+        return Json.text(workload, "metadata", "name")
+                + Json.object(spec, "selector", "matchLabels")
+                + Json.objects(inner, "template", "spec", "containers").get(0).get("args");
     }
 }

@@ -173,6 +173,11 @@ public final class EtcdServer implements AutoCloseable {
 
     /** The number of keys with a prefix that a user reads; an empty name is no user. */
     public long count(String prefix, String user, String password) {
+        return read(prefix, user, password).getCount();
+    }
+
+    /** The keys of {@link #count} in their order, with their values. */
+    public RangeResponse read(String prefix, String user, String password) {
         var headers = new Metadata();
         if (!user.isEmpty()) {
             var login = AuthGrpc.newBlockingStub(channel)
@@ -188,8 +193,7 @@ public final class EtcdServer implements AutoCloseable {
                 .range(RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(prefix))
                         .setRangeEnd(ByteString.copyFromUtf8(prefix + "~"))
-                        .build())
-                .getCount();
+                        .build());
     }
 
     @Override

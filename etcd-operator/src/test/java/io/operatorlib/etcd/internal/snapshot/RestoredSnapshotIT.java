@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,6 +207,86 @@ final class RestoredSnapshotIT {
                     "--target=file://" + folder);
             assertThat(saved.result().toString()).contains("\"verified\":true");
         }
+    }
+
+    /** The hashes are the first digits of SHA-256 over the keys and values that the original cluster had at these points. */
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 1000, 1197, 100,",
+        "2026-12-30T02:15:01Z, 1225, 1451, 100, 3f7c4ff537681560",
+        "2026-12-30T02:15:11Z, 1226, 1351, 0, 8a3ef0b0e7593df5",
+        "latest, 1227, 1371, 0, bd09a8cb05f79c7d"
+    })
+    void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
+            String target, long revision, int keys, int keysOfShop, @Nullable String hash) throws Exception {
+        String store = unpackStore();
+        String key = folder.resolve("test-only.key").toString();
+        var replayed = Run.snapshot(
+                "replay",
+                "--from",
+                store,
+                "--cluster=shop/db",
+                "--keys",
+                key,
+                "--to",
+                target,
+                "--into=" + folder.resolve("replayed.db"));
+        assertThat(replayed.exitCode()).as(replayed.toString()).isZero();
+        assertThat(replayed.number("provenRevision")).isEqualTo(revision);
+
+        try (var server = launchRestored(
+                6, Revisions.at(MONDAY, 0), "--from", store, "--cluster", "shop/db", "--keys", key, "--to", target)) {
+            var entries = server.read("/", "root", "test-only").getKvsList();
+            var content = new StringBuilder();
+            for (var entry : entries) {
+                String name = entry.getKey().toStringUtf8();
+                String value = entry.getValue().toStringUtf8();
+                assertThat(value).isEqualTo(name.startsWith("/w/") ? "x" : "value-of-" + name);
+                content.append(name).append('\n').append(value).append('\n');
+            }
+            assertThat(entries).hasSize(keys);
+            assertThat(server.count("/shop/", "shop", "test-only")).isEqualTo(keysOfShop);
+            if (hash != null) {
+                assertThat(Hashing.sha256()
+                                .hashString(content, StandardCharsets.UTF_8)
+                                .toString())
+                        .startsWith(hash);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20261230T015417.973Z-696df073.db, 84",
+        "20261230T020331.643Z-86367647.db.gz.age, 900",
+        "20261230T021245.338Z-85ca2c71.db.gz.age, 1224"
+    })
+    void plainAndEncryptedSnapshotsOfAnEarlierReleaseAreFetched(String name, long revision) throws IOException {
+        Path file = folder.resolve("fetched.db");
+        var fetched = Run.snapshot(
+                "fetch",
+                "--from=" + unpackStore() + "/shop/db/" + name,
+                "--keys=" + folder.resolve("test-only.key"),
+                "--into=" + file);
+
+        assertThat(fetched.exitCode()).as(fetched.toString()).isZero();
+        assertThat(Command.of(Programs.etcd(6).resolve("etcdutl"), "snapshot", "status", file, "--write-out=json")
+                        .run()
+                        .successful())
+                .contains("\"revision\":" + revision + ",");
+    }
+
+    /** Unpacks the store that 0.2.0 has written, and its key. Returns the URL of the store. */
+    private String unpackStore() throws IOException {
+        try (var zip = new ZipInputStream(
+                Files.newInputStream(Checkout.file("etcd-operator/src/test/resources/snapshots/0.2.0/store.zip")))) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = folder.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(zip, file);
+            }
+        }
+        return "file://" + folder.resolve("store/etcd");
     }
 
     private static void unpack(String release, String name, Path into) throws IOException {

@@ -10,10 +10,12 @@ import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Observed;
 import io.operatorlib.Pods;
 import io.operatorlib.Resources;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +75,25 @@ final class InstancePod {
                 .hostname(name)
                 .securityContext(Pods.restrictedPod(USER))
                 .addVolumesItem(volume);
-        container(pod).image(from.imageName()).resources(from.resources()).securityContext(Pods.restrictedContainer());
+        container(pod)
+                .image(chooseImage(seen, from))
+                .resources(from.resources())
+                .securityContext(Pods.restrictedContainer());
         return pod;
+    }
+
+    /**
+     * Without an image in the template, that of the instances that have none in theirs. Each release of the operator has another
+     * default, which the nodes may lack. If the instances differ, an image that runs is preferred.
+     */
+    private static String chooseImage(Observed<?, ?> seen, PodTemplate template) {
+        return Optional.ofNullable(template.image())
+                .or(() -> seen.owned(V1Pod.class).stream()
+                        .filter(pod ->
+                                PodTemplate.read(pod).map(PodTemplate::image).isEmpty())
+                        .max(Comparator.comparing(Pods::isReady))
+                        .map(pod -> container(pod).getImage()))
+                .orElse(ClusterSpec.IMAGE);
     }
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */
@@ -83,8 +102,9 @@ final class InstancePod {
     }
 
     /** A patch that restarts a pod's container with the image of another template. */
-    static Map<String, Object> image(V1Pod pod, PodTemplate template) {
-        boolean restarts = !template.imageName().equals(container(pod).getImage());
+    static Map<String, Object> image(Observed<?, ?> seen, V1Pod pod, PodTemplate template) {
+        String image = chooseImage(seen, template);
+        boolean restarts = !image.equals(container(pod).getImage());
         var metadata = new TreeMap<>(PodTemplate.read(pod).orElse(template).metadata(template));
         var annotations = new HashMap<String, @Nullable Object>();
         annotations.put(PodTemplate.ANNOTATION, template.json());
@@ -94,7 +114,7 @@ final class InstancePod {
                 "metadata",
                 metadata,
                 "spec",
-                Map.of("containers", List.of(Map.of("name", PodState.CONTAINER, "image", template.imageName()))));
+                Map.of("containers", List.of(Map.of("name", PodState.CONTAINER, "image", image))));
     }
 
     private static V1ObjectMeta meta(Observed<?, ?> seen, String name) {

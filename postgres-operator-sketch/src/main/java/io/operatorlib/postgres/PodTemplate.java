@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * its template differs from the one that the spec gives today. What the operator renders from a template does not matter, so
  * an update of the operator restarts no instance.
  *
- * @param image as the spec names it; null for the operator's default
+ * @param image as the spec names it; null if it names none
  * @param requests quantities by resource
  * @param limits quantities by resource
  * @param labels besides those that the operator sets
@@ -84,8 +84,8 @@ record PodTemplate(
         return GSON.toJson(this);
     }
 
-    String imageName() {
-        return image == null ? ClusterSpec.IMAGE : image;
+    private String describeImage() {
+        return image == null ? "(default)" : image;
     }
 
     V1ResourceRequirements resources() {
@@ -121,7 +121,7 @@ record PodTemplate(
     /** The fields of the spec that differ, with both values. */
     String differences(PodTemplate desired) {
         var fields = new ArrayList<String>();
-        add(fields, "image", imageName(), desired.imageName());
+        add(fields, "image", describeImage(), desired.describeImage());
         add(fields, "failover.leaseSeconds", leaseSeconds, desired.leaseSeconds);
         add(fields, "resources.requests", requests, desired.requests);
         add(fields, "resources.limits", limits, desired.limits);

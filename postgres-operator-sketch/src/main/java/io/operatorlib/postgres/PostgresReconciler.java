@@ -114,7 +114,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
         }
         if (decision.move() instanceof Decision.ChangeImage change) {
             var pod = seen.owned(V1Pod.class, change.instance()).orElseThrow();
-            return plan.patchItems(pod, InstancePod.image(pod, PodTemplate.of(seen.spec())))
+            return plan.patchItems(pod, InstancePod.image(seen, pod, PodTemplate.of(seen.spec())))
                     .event("InstanceChanged", decision.message());
         }
         if (decision.move() instanceof Decision.Recreate recreate) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
@@ -15,12 +18,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class InstancePodTest {
-    private static V1PodSpec of(ClusterSpec spec) {
+    private static Observed<ClusterSpec, PostgresStatus> observe(ClusterSpec spec, V1Pod... pods) {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
-        var seen = Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
-                .owned(V1PersistentVolumeClaim.class, List.of());
-        return Objects.requireNonNull(
-                InstancePod.pod(seen.build(), "db-2", PodTemplate.of(spec)).getSpec());
+        return Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
+                .owned(V1PersistentVolumeClaim.class, List.of())
+                .owned(V1Pod.class, List.of(pods))
+                .build();
+    }
+
+    private static V1PodSpec of(ClusterSpec spec, V1Pod... present) {
+        return Objects.requireNonNull(InstancePod.pod(observe(spec, present), "db-2", PodTemplate.of(spec))
+                .getSpec());
     }
 
     private static ClusterSpec spec(PostgresSpec.@Nullable Storage storage) {
@@ -51,5 +59,45 @@ class InstancePodTest {
                 .anyMatch(volume -> volume.getName().equals("data") && volume.getEmptyDir() != null);
         var storage = new PostgresSpec.Storage("8Gi", null);
         assertThat(of(spec(storage)).getVolumes()).anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
+    }
+
+    private static V1Pod instance(String name, @Nullable String declaredImage, String image) {
+        V1Pod pod = InstancePod.pod(observe(spec(null)), name, ClusterFixture.template(declaredImage, 7));
+        InstancePod.container(pod).image(image);
+        return pod;
+    }
+
+    private static String imageBeside(ClusterSpec spec, V1Pod... present) {
+        return Objects.requireNonNull(of(spec, present).getContainers().get(0).getImage());
+    }
+
+    @Test
+    void aNewPodGetsTheImageOfThePresentInstancesUnlessTheSpecNamesOne() {
+        V1Pod present = instance("db-1", null, "former-default");
+
+        assertThat(imageBeside(spec(null), present)).isEqualTo("former-default");
+        assertThat(imageBeside(ClusterFixture.image("named").apply(spec(null)), present))
+                .isEqualTo("named");
+    }
+
+    @Test
+    void ofDifferentImagesANewPodGetsOneThatRuns() {
+        V1Pod ready = instance("db-3", null, "loaded")
+                .status(new V1PodStatus()
+                        .phase("Running")
+                        .addConditionsItem(new V1PodCondition().type("Ready").status("True")));
+
+        assertThat(imageBeside(spec(null), instance("db-1", null, "missing"), ready, instance("db-4", null, "missing")))
+                .isEqualTo("loaded");
+    }
+
+    @Test
+    void aRemovedImageIsReplacedByThatOfTheUnchangedInstancesOrElseByTheDefault() {
+        V1Pod changed = instance("db-1", "typo", "typo");
+        var seen = observe(spec(null), changed, instance("db-3", null, "former-default"));
+
+        assertThat(InstancePod.image(seen, changed, PodTemplate.of(spec(null))).toString())
+                .contains("image=former-default");
+        assertThat(imageBeside(spec(null), changed)).isEqualTo(ClusterSpec.IMAGE);
     }
 }

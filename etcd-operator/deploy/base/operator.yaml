@@ -386,18 +386,6 @@ spec:
         operator: Exists
         tolerationSeconds: 30
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: etcd-operator
-  namespace: etcd-operator
-spec:
-  maxUnavailable: 1
-  unhealthyPodEvictionPolicy: AlwaysAllow
-  selector:
-    matchLabels:
-      app: etcd-operator
----
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

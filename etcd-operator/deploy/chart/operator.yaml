@@ -545,6 +545,7 @@ budget:
     selector:
       matchLabels:
         app: etcd-operator
+budgetByDefault: false
 namespacedObjects:
 - apiVersion: v1
   kind: Service

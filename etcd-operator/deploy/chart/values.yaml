@@ -43,8 +43,8 @@ serviceAccountAnnotations: {}
 labels: {}
 annotations: {}
 
-# with several replicas, a drain evicts one at a time; set it to false if you have a budget of your own
-podDisruptionBudget: true
+# with several replicas, a drain evicts one at a time; it must be false if you have a budget of your own
+podDisruptionBudget: false
 
 # for helm template; helm install has --create-namespace
 createNamespace: false

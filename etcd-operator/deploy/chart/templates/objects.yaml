@@ -11,9 +11,10 @@
 {{- $objects = prepend $objects (dict "apiVersion" "v1" "kind" "Namespace" "metadata" (dict "name" .Release.Namespace)) }}
 {{- end }}
 
-{{- /* Only false leaves something out: after helm upgrade --reuse-values, new values are missing. */}}
+{{- /* A missing value has its default: after helm upgrade --reuse-values, new values are missing. */}}
 {{- $optional := $operator.webhookConfigurations }}
-{{- if and (gt (int .Values.replicas) 1) (ne (toJson .Values.podDisruptionBudget) "false") }}
+{{- $hasBudget := ternary .Values.podDisruptionBudget $operator.budgetByDefault (kindIs "bool" .Values.podDisruptionBudget) }}
+{{- if and (gt (int .Values.replicas) 1) $hasBudget }}
 {{- $optional = append $optional $operator.budget }}
 {{- end }}
 {{- range $value, $some := $operator.optionalObjects }}

@@ -86,6 +86,15 @@ public final class Installation {
     }
 
     /**
+     * Leaves the PodDisruptionBudget out of the manifest, and makes {@code false} the default of the chart's value
+     * {@code podDisruptionBudget}. Call it if users may have a budget of their own for the operator: Kubernetes evicts no pod that
+     * two budgets select.
+     */
+    public Installation withoutDisruptionBudget() {
+        return new Installation(settings.withBudgetByDefault(false));
+    }
+
+    /**
      * Grants a rule in the namespaces that the operator watches. It is for what {@link ControllerOptions} cannot declare,
      * such as {@code bind} on a role, or a subresource that another client uses.
      *

@@ -113,9 +113,8 @@ final class InstallManifestTest {
     }
 
     @Test
-    void theManifestHasTwoReplicasOfWhichADrainEvictsOneAtATime() {
-        // minAvailable would block drains after the Deployment is scaled to one replica
-        assertThat(read(OPERATOR)).contains("replicas: 2\n", "kind: PodDisruptionBudget\n", "maxUnavailable: 1\n");
+    void theManifestHasTwoReplicasAndNoBudgetThatWouldBlockDrainsBesideAUsersOwn() {
+        assertThat(read(OPERATOR)).contains("replicas: 2\n").doesNotContain("kind: PodDisruptionBudget");
     }
 
     @Test

@@ -31,6 +31,7 @@ final class HelmChartIT {
             image: "mirror.example/etcd-operator:1"
             imagePullSecrets: [{name: mirror}]
             watchNamespaces: [shop, "123"]
+            podDisruptionBudget: true
             labels: {team: "on"}
             annotations: {note: "a: \\"b\\" {{ c }}"}
             podLabels: {tier: "1"}
@@ -181,13 +182,22 @@ final class HelmChartIT {
 
     @ParameterizedTest
     @MethodSource("helms")
+    void aValueAddsABudgetWithWhichADrainEvictsOneReplicaAtATime(Path helm) throws Exception {
+        // minAvailable would block drains after the Deployment is scaled to one replica
+        assertThat(run(helm, "template", CHART, "--set=podDisruptionBudget=true")
+                        .successful())
+                .contains("kind: PodDisruptionBudget\n", "maxUnavailable: 1\n");
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
     void theValuesOfTheLastReleaseGiveTheSameObjectsAsWithItsChart(Path helm) throws Exception {
         for (String values : List.of(EVERY_VALUE, """
                 {image: any, createNamespace: true, replicas: 0, podLabels: {app: etcd-operator}, labels: null, resources: null,
                  affinity: null, tolerations: null, env: null, podSecurityContext: null, priorityClassName: null}
                 """)) {
             assertThat(renderWithoutContents(helm, CHART, values))
-                    .containsAll(renderWithoutContents(helm, released("chart"), values));
+                    .containsAll(renderWithoutContents(helm, released(Releases.last(), "chart"), values));
         }
     }
 
@@ -208,12 +218,15 @@ final class HelmChartIT {
         return made;
     }
 
-    private static Path released(String file) throws Exception {
-        return Releases.last().checkout().resolve("etcd-operator/deploy").resolve(file);
+    private static Path released(Releases.Release release, String file) {
+        return release.checkout().resolve("etcd-operator/deploy").resolve(file);
     }
 
-    @Test
-    void anInstallationOfTheLastReleaseWithItsPolicyIsUpgradedInPlace() throws Exception {
+    /** Only 0.2.0 has installed a budget by default. It stays until the user's command removes it, and no upgrade adds one. */
+    @ParameterizedTest
+    @CsvSource({"f42bc985, 0", "0.2.0, 1"})
+    void anEarlierInstallationWithItsPolicyIsUpgradedInPlace(String name, int budgets) throws Exception {
+        var release = Releases.named(name);
         Path kubectl = Programs.kubernetes().resolve("kubectl");
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             String at = "--kubeconfig="
@@ -226,14 +239,15 @@ final class HelmChartIT {
                 "-lteam",
                 "-ocustom-columns=UID:.metadata.uid"
             };
-            run(kubectl, at, "apply", "-f", released("deletion-policy.yaml")).successful();
+            run(kubectl, at, "apply", "-f", released(release, "deletion-policy.yaml"))
+                    .successful();
             for (Path helm : helms()) {
                 run(
                                 helm,
                                 at,
                                 "install",
                                 "etcd",
-                                released("chart"),
+                                released(release, "chart"),
                                 "--skip-crds",
                                 "--set=labels.team=a,watchNamespaces={default}")
                         .successful();
@@ -244,20 +258,35 @@ final class HelmChartIT {
                 assertThat(run(kubectl, uids).successful().lines())
                         .hasSizeGreaterThan(8)
                         .containsAll(before);
-                run(kubectl, at, "get", "pdb/etcd-operator", "validatingadmissionpolicy/etcd-ca-protection")
+                run(kubectl, at, "get", "validatingadmissionpolicy/etcd-ca-protection")
                         .successful();
+                assertThat(listBudgets(kubectl, at)).hasSize(budgets);
+                run(helm, at, "upgrade", "etcd", CHART, "--reset-then-reuse-values")
+                        .successful();
+                assertThat(listBudgets(kubectl, at)).isEmpty();
+                run(helm, at, "rollback", "etcd", "1").successful();
+                assertThat(listBudgets(kubectl, at)).hasSize(budgets);
                 run(helm, at, "uninstall", "etcd").successful();
             }
 
-            run(kubectl, at, "apply", "--server-side", "-f", released("install.yaml"))
+            run(kubectl, at, "apply", "--server-side", "-f", released(release, "install.yaml"))
                     .successful();
             run(kubectl, at, "apply", "--server-side", "-fdeploy/base/operator.yaml")
                     .successful();
+            run(kubectl, at, "apply", "--server-side", "-kdeploy/base").successful();
+            assertThat(listBudgets(kubectl, at)).hasSize(budgets);
             run(kubectl, at, "delete", "-fdeploy/base/operator.yaml").successful();
             assertThat(run(kubectl, at, "get", "-A", "role,rolebinding,clusterrole,clusterrolebinding")
                             .successful())
                     .doesNotContain("etcd-operator");
         }
+    }
+
+    private static List<String> listBudgets(Path kubectl, String at) throws Exception {
+        return run(kubectl, at, "get", "pdb", "-A", "-oname")
+                .successful()
+                .lines()
+                .toList();
     }
 
     private List<JsonObject> monitoring(Path helm, String values) throws Exception {

@@ -215,6 +215,7 @@ public final class HelmChart {
         fields.put("account", objects.account());
         fields.put("deployment", deployment);
         fields.put("budget", objects.budget());
+        fields.put("budgetByDefault", operator.settings().budgetByDefault());
         fields.put("namespacedObjects", objects.others());
         fields.put("webhookConfigurations", objects.webhookConfigurations());
         fields.put("clusterObjects", operator.settings().clusterObjects());
@@ -255,8 +256,8 @@ public final class HelmChart {
         value("labels", new JsonObject());
         value("annotations", new JsonObject());
         comment(
-                "with several replicas, a drain evicts one at a time; set it to false if you have a budget of your own");
-        value("podDisruptionBudget", new JsonPrimitive(true));
+                "with several replicas, a drain evicts one at a time; it must be false if you have a budget of your own");
+        value("podDisruptionBudget", new JsonPrimitive(operator.settings().budgetByDefault()));
         comment("for helm template; helm install has --create-namespace");
         value("createNamespace", new JsonPrimitive(false));
         ConversionServer webhook = operator.webhook();

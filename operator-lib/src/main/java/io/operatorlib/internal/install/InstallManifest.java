@@ -77,7 +77,7 @@ public final class InstallManifest {
                     String.join(",", options.watched()));
         }
         add(namespace, deployment);
-        if (options.replicas() > 1) {
+        if (options.replicas() > 1 && operator.settings().budgetByDefault()) {
             add(namespace, objects.budget());
         }
         operator.settings().optionalObjects().values().forEach(some -> some.forEach(object -> add("", object)));

@@ -48,6 +48,12 @@ public abstract class InstallSettings {
     /** The name of a value of the chart, by the variable that gets it. */
     public abstract Map<String, String> valueVariables();
 
+    /** Whether several replicas get a PodDisruptionBudget, unless a value of the chart says otherwise. */
+    @Value.Default
+    public boolean budgetByDefault() {
+        return true;
+    }
+
     /** Contents by path. */
     public abstract Map<String, String> chartFiles();
 

@@ -51,6 +51,8 @@ public final class EtcdInstallation {
         var installation = Installation.defaults()
                 .image("localhost/" + NAME + ":" + CustomResources.RELEASE)
                 .podTemplate(PartialPodTemplate.of(KubeYaml.read(POD).get(0)))
+                // etcd serves without its operator, and a second budget beside a user's own would block drains
+                .withoutDisruptionBudget()
                 .namespacesVariable(NAMESPACES)
                 .envFromValue(SERVE_V1BETA2, "serveV1beta2")
                 // the zones of members, and whether there is a better node for one

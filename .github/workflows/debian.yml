@@ -16,7 +16,8 @@ on:
         default: "17"
       minutes:
         type: number
-        default: 90
+        # with an empty cache, the gate first builds Kubernetes, etcd and the earlier releases
+        default: 120
       result:
         description: A folder to upload if the script succeeds
         type: string
@@ -28,6 +29,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
     container:
+      # Kubernetes 1.37 is built from its module, which needs Go 1.26.
       image: golang:1.26-bookworm
       # Tests mount file systems, create namespaces and cgroups, and leave processes for an init to reap.
       options: --privileged --init --cgroupns=host --shm-size=1g
@@ -40,7 +42,7 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # the tests build the earlier releases from git history
@@ -50,7 +52,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           echo "OPERATORLIB_CACHE=/var/cache/operatorlib" >> "$GITHUB_ENV"
       - id: jdk25
-        uses: actions/setup-java@v4
+        uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
@@ -59,20 +61,22 @@ jobs:
           JDK_25: ${{ steps.jdk25.outputs.path }}
       # the tests run the quickstart and the tutorials without root
       - run: sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ inputs.java }}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             /root/.m2/repository
             /var/cache/operatorlib
-          key: debian-${{ inputs.name }}-${{ hashFiles('**/pom.xml', 'tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}
+          key: debian-${{ inputs.name }}-${{ hashFiles('tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}-${{ hashFiles('**/pom.xml') }}
+          # a changed POM must not cause another build of Kubernetes
+          restore-keys: debian-${{ inputs.name }}-${{ hashFiles('tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}-
       - name: ${{ inputs.command }}
         run: |
           read -ra command <<< "$COMMAND"
@@ -86,13 +90,13 @@ jobs:
           RELEASE_IMAGES: ${{ vars.RELEASE_IMAGES }}
           RELEASE_TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
       - if: inputs.result != ''
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ inputs.name }}
           path: ${{ inputs.result }}
           if-no-files-found: error
       - if: failure() || cancelled()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ inputs.name }}-reports-${{ github.run_attempt }}
           path: |

@@ -12,6 +12,7 @@ import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +66,8 @@ public final class ControllerOptions {
             throw new IllegalArgumentException(
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
-        return with(new EngineSettings.Loop(new Backoff(first, longest), loop.sources(), loop.adoption()));
+        return with(new EngineSettings.Loop(
+                new Backoff(first, longest), loop.sources(), loop.adoption(), loop.readyDespite()));
     }
 
     /**
@@ -74,7 +76,7 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.adoption()));
+        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.adoption(), loop.readyDespite()));
     }
 
     /**
@@ -101,6 +103,26 @@ public final class ControllerOptions {
      */
     public ControllerOptions watchesWithinNamespace() {
         return with(EngineSettings.Flag.WITHIN_NAMESPACE);
+    }
+
+    /**
+     * Keeps a plan's {@code Ready=True} if its only failure passes this test. By default a failed step turns that condition into
+     * {@code Unknown}. The condition {@code Reconciled} still reports the failure, and the step is retried.
+     *
+     * <pre>{@code
+     * ControllerOptions.of(SITE).readyDespite(failed -> failed.concerns("ConfigMap", "dashboard"))
+     * }</pre>
+     *
+     * <p>Plan such a step {@linkplain Plan#independently independently}, because a failure ends the steps after it.
+     *
+     * @param harmless a pure function. After several calls, a failure has to pass one of the tests
+     */
+    public ControllerOptions readyDespite(Predicate<Outcome.Failed> harmless) {
+        return with(new EngineSettings.Loop(
+                loop.backoff(),
+                loop.sources(),
+                loop.adoption(),
+                loop.readyDespite().or(harmless)));
     }
 
     /**
@@ -172,7 +194,7 @@ public final class ControllerOptions {
 
     private ControllerOptions with(Adoption more) {
         Adoption all = loop.adoption().and(more);
-        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all));
+        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all, loop.readyDespite()));
     }
 
     private ControllerOptions with(EngineSettings.Loop changed) {

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.fields.Adoption;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.KindRef;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +58,9 @@ public record EngineSettings(
     }
 
     /** The settings of the controllers of one kind. */
-    public record Loop(Backoff backoff, List<EventSource> sources, Adoption adoption) {
-        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE);
+    public record Loop(
+            Backoff backoff, List<EventSource> sources, Adoption adoption, Predicate<Outcome.Failed> readyDespite) {
+        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE, failed -> false);
 
         public Loop and(Loop other) {
             var delays = Stream.of(backoff, other.backoff)
@@ -73,14 +76,15 @@ public record EngineSettings(
                     Stream.concat(sources.stream(), other.sources.stream())
                             .distinct()
                             .toList(),
-                    adoption.and(other.adoption));
+                    adoption.and(other.adoption),
+                    readyDespite.or(other.readyDespite));
         }
     }
 
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption()));
+        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite()));
         return new EngineSettings(
                 namespaces, namespaceLabels, skipsForbidden, quiet, shard, election, local, flags, beforeDeletion);
     }

@@ -101,7 +101,13 @@ final class KeyReconciler<S, T> {
                 state.poller,
                 scheduler,
                 context.settings.has(kind, EngineSettings.Flag.EXPLICIT_REMOVAL));
-        this.status = new StatusWriter<>(controller, context.codec, context.caches, writer, scheduler);
+        this.status = new StatusWriter<>(
+                controller,
+                context.codec,
+                context.caches,
+                writer,
+                scheduler,
+                context.settings.of(kind).readyDespite());
     }
 
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {

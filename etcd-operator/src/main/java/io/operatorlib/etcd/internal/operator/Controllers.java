@@ -49,6 +49,7 @@ import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.restore.ReturnedRequest;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
+import io.operatorlib.etcd.internal.security.CertificateIssuer;
 import io.operatorlib.etcd.internal.security.ChangeUsers;
 import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.etcd.internal.takeback.DeletionProtection;
@@ -64,6 +65,7 @@ public final class Controllers {
     public static final ControllerOptions CLUSTER_OPTIONS = ControllerOptions.of(ClusterSpec.KIND)
             .explicitRemoval()
             .watchesWithinNamespace()
+            .readyDespite(CertificateIssuer::lacksRoomForReserve)
             .plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");
 
     /** A CronJob owns the Jobs that it starts, so all Jobs are watched rather than owned. */

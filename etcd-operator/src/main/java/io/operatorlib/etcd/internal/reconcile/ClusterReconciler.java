@@ -80,7 +80,8 @@ public final class ClusterReconciler {
         if (state instanceof Lifecycle.Observing) {
             return disruption.plan();
         }
-        var summary = new Summary(view, contributions, arbiter, disruption);
+        boolean lacksOnlyReserve = refusal.isEmpty() && CertificateIssuer.lacksRoomForReserve(seen.lastOutcome());
+        var summary = new Summary(view, contributions, arbiter, disruption, lacksOnlyReserve);
         var plan = new StatusReport(view, state, summary).plan();
         var reserves = issuer.filter(any -> refusal.isEmpty()
                         && (view.isAtRest() || view.inventory().pods().isEmpty()))

@@ -8,9 +8,11 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import io.operatorlib.etcd.internal.cluster.steps.Refusals;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.maintenance.DatabaseReport;
 import io.operatorlib.etcd.internal.restore.LongRevisions;
+import io.operatorlib.etcd.internal.security.CertificateIssuer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +54,8 @@ final class SettingsSafety {
                         LongRevisions.warning(view.seen(), TYPE),
                         checkStorage(databaseBytes),
                         checkAccess(),
-                        checkPods())
+                        checkPods(),
+                        checkQuota())
                 .flatMap(Optional::stream)
                 .toList();
         String message = Stream.concat(risks.stream().map(Condition::message), describeDefaults().stream())
@@ -147,6 +150,16 @@ final class SettingsSafety {
                                 + " are from an earlier release of the operator, and can start an empty cluster if their"
                                 + " volumes are wiped: request a rolling restart, with kubectl etcd restart "
                                 + view.seen().meta().name()));
+    }
+
+    private Optional<Condition> checkQuota() {
+        return Refusals.describeLasting(view.seen())
+                .filter(any -> CertificateIssuer.lacksRoomForReserve(view.seen().lastOutcome()))
+                .map(refusal -> Condition.of(
+                        TYPE,
+                        false,
+                        "SecretQuotaFull",
+                        refusal + ". A lost or changed CA needs this Secret: raise the quota on Secrets"));
     }
 
     private List<String> describeDefaults() {

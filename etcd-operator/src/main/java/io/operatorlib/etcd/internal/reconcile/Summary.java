@@ -41,7 +41,13 @@ final class Summary {
     private final Report report;
     private final boolean ready;
 
-    Summary(ClusterView view, List<Contribution> contributions, Arbiter arbiter, Disruption disruption) {
+    /** @param lacksOnlyReserve whether the last plan has failed at a Secret without which the cluster works */
+    Summary(
+            ClusterView view,
+            List<Contribution> contributions,
+            Arbiter arbiter,
+            Disruption disruption,
+            boolean lacksOnlyReserve) {
         this.view = view;
         var reports = new ArrayList<Report>();
         arbiter.granted()
@@ -55,17 +61,19 @@ final class Summary {
         var outstanding = reports.stream()
                 .filter(any -> any.level() != Report.Level.ROUTINE)
                 .findFirst();
-        var problem =
-                outstanding.or(this::findShortfall).or(() -> findFullQuota().filter(any -> reports.isEmpty()));
+        var problem = outstanding
+                .or(this::findShortfall)
+                .or(() -> findFullQuota().filter(any -> reports.isEmpty() && !lacksOnlyReserve));
         this.ready = problem.isEmpty();
         // a pause, or the defragmentation of the only member, is the cause of what clients miss
         boolean explained = view.spec().isPaused()
                 || (view.requested().stalled().isPresent() && view.endpoints().isEmpty())
                 || view.findMembership().isEmpty();
-        this.report = addRefusal((explained ? outstanding : problem)
+        var chosen = (explained ? outstanding : problem)
                 .or(() -> reports.stream().findFirst())
                 .or(() -> problem)
-                .orElseGet(this::describeRest));
+                .orElseGet(this::describeRest);
+        this.report = lacksOnlyReserve ? chosen : addRefusal(chosen);
     }
 
     /** Another cause, such as an alarm, must not hide a pod that does not run, or its node. */

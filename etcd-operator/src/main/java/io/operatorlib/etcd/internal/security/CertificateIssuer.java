@@ -4,6 +4,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.ApiRefusals;
@@ -108,6 +109,13 @@ public final class CertificateIssuer {
                         && find(SecretNames.spare(cluster())).isEmpty()
                 ? storeSpare(plan, authority.get())
                 : plan;
+    }
+
+    /** Tells whether a quota has refused a Secret of {@link #planReserves}. */
+    public static boolean lacksRoomForReserve(Outcome outcome) {
+        return ApiRefusals.isByQuotaOnSecrets(outcome)
+                && outcome instanceof Outcome.Failed failed
+                && SecretNames.endsWithReserve(failed.step());
     }
 
     /** Tells whether the Secret of the copies is missing, and pods would see nothing of it. */

@@ -67,10 +67,13 @@ class SecretQuotaTest {
         cluster.converges(3);
         var quota = limitTo(listSecrets().size() - 1);
         cluster.kubernetes().delete(EtcdUsersTest.SECRETS + "/" + secret);
-        sim.pass(Duration.ofSeconds(10));
+        for (int i = 0; i < 100; i++) {
+            sim.pass(Duration.ofMillis(100));
+            assertThat(cluster.state().condition("Ready")).startsWith("True AllServing");
+        }
         assertThat(cluster.state().condition("Reconciled")).contains(secret, "exceeded quota");
-        assertThat(cluster.state().condition("Ready"))
-                .startsWith("False ObjectRefused")
+        assertThat(cluster.state().condition("SettingsSafe"))
+                .startsWith("False SecretQuotaFull")
                 .contains(secret, "raise the quota");
 
         cluster.editSpec("resources", "{\"requests\": {\"cpu\": \"123m\"}}");
@@ -81,11 +84,17 @@ class SecretQuotaTest {
                                 .filter(pod -> pod.toString().contains("123m"))
                                 .count()
                         == 3);
+        sim.eventually(
+                TestCluster.CONVERGED,
+                "it is ready again",
+                () -> cluster.state().condition("Ready").startsWith("True"));
 
         sim.end(quota);
         sim.eventually(
                 TestCluster.CONVERGED, "it is created", () -> listSecrets().contains(secret));
         cluster.converges(3);
+        sim.pass(Duration.ofSeconds(10));
+        assertThat(cluster.state().condition("SettingsSafe")).startsWith("True");
     }
 
     @Test

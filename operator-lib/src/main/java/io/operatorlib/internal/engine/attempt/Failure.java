@@ -41,6 +41,8 @@ public record Failure(String step, String reason, String message, Duration atLea
     /** The most that a server's Retry-After counts: the server may recover earlier without telling its clients. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofMinutes(5);
 
+    private static final String OTHERS = "; also failed: ";
+
     /** A failure whose reason is a word; any other text becomes a part of the message. */
     public Failure {
         if (!Texts.isReason(reason)) {
@@ -69,11 +71,16 @@ public record Failure(String step, String reason, String message, Duration atLea
         if (all.size() == 1) {
             return first;
         }
-        String others = "; also failed: " + all.get(1).step + " with " + all.get(1).reason
+        String others = OTHERS + all.get(1).step + " with " + all.get(1).reason
                 + (all.size() > 2 ? ", and " + (all.size() - 2) + " more" : "");
         Duration atLeast =
                 all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow();
         return new Failure(first.step, first.reason, first.message + others, atLeast);
+    }
+
+    /** Tells whether {@link #first} has made this message from several failures. An outcome keeps only the texts of a failure. */
+    public static boolean countsOthers(String message) {
+        return message.contains(OTHERS);
     }
 
     /** The same failure, to be retried after the back-off alone. */

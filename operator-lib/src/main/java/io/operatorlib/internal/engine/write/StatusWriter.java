@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /**
@@ -65,12 +66,20 @@ public final class StatusWriter<S, T> {
     private final Writer writer;
     private final Rollouts rollouts;
     private final Scheduler scheduler;
+    private final Predicate<Outcome.Failed> readyDespite;
     private final Set<String> reportedTypes = ConcurrentHashMap.newKeySet();
 
     /** The last failure of another manager that this controller has overwritten, by resource. */
     private final Map<ResourceKey, String> overwritten = new ConcurrentHashMap<>();
 
-    public StatusWriter(Controller<S, T> controller, Codec codec, Caches caches, Writer writer, Scheduler scheduler) {
+    public StatusWriter(
+            Controller<S, T> controller,
+            Codec codec,
+            Caches caches,
+            Writer writer,
+            Scheduler scheduler,
+            Predicate<Outcome.Failed> readyDespite) {
+        this.readyDespite = readyDespite;
         this.kind = controller.kind();
         this.finalizers = Set.copyOf(controller.finalizers());
         StatusDocument.checkOwnConditions(kind);
@@ -310,7 +319,8 @@ public final class StatusWriter<S, T> {
         }
         if (custom) {
             document.doubtReady(
-                    outcome, () -> open ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
+                    isHarmless(outcome) ? new Outcome.Done() : outcome,
+                    () -> open ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
         }
         if (!open) {
             return;
@@ -328,6 +338,17 @@ public final class StatusWriter<S, T> {
             document.keep(Condition.RECONCILED);
         } else {
             document.report(StatusDocument.reconciled(outcome));
+        }
+    }
+
+    private boolean isHarmless(Outcome outcome) {
+        try {
+            return outcome instanceof Outcome.Failed failed
+                    && !Failure.countsOthers(failed.message())
+                    && readyDespite.test(failed);
+        } catch (RuntimeException e) {
+            LOG.warn("the test of ControllerOptions.readyDespite has thrown an exception", e);
+            return false; // the status must still show the failure of the step
         }
     }
 

@@ -20,6 +20,11 @@ public final class SecretNames {
         return cluster.name() + SPARE;
     }
 
+    /** Tells whether a text ends with the name of the spare authority or of the copies. */
+    public static boolean endsWithReserve(String text) {
+        return text.endsWith(SPARE) || text.endsWith(COPIES);
+    }
+
     /** The certificate authority with its key. */
     public static String authority(Meta cluster) {
         return cluster.name() + "-ca";

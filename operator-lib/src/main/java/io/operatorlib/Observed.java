@@ -107,7 +107,10 @@ public final class Observed<S, T> {
         return resource;
     }
 
-    /** The metadata of the resource. The library's own annotations are left out, so all others can be passed on to children. */
+    /**
+     * The metadata of the resource. Its annotations can be passed on to children: those of the library are left out, and
+     * {@linkplain Plan#remember remembered} values are removed from the objects that a plan writes.
+     */
     public Meta meta() {
         return resource.meta();
     }
@@ -158,7 +161,7 @@ public final class Observed<S, T> {
 
     private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource) {
         Meta meta = resource.meta();
-        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.include(name));
+        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.isHidden(name));
         return foreign.size() == meta.annotations().size()
                 ? resource
                 : withMeta(resource, foreign, meta.deletionTimestamp());

@@ -52,7 +52,7 @@ public final class Operator {
     /** An operator with this name, to which you add CRDs and controllers. */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
-        FormerBehavior.areSelected(System.getenv()); // reports a typo before anything is written or printed
+        FormerBehavior.select(System.getenv()); // reports a typo before anything is written or printed
         return new Operator(ImmutableOperatorParts.of(name));
     }
 

@@ -160,7 +160,7 @@ public record Plan<T>(
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. Volume claims,
      * volumes and namespaces stay: only {@link #prune(Class)} deletes them. The step waits
      * until all steps before it are done, also those that {@linkplain #when wait} or fail {@link #independently}, and until nothing is
-     * {@linkplain Observed#unknown unknown}.
+     * {@linkplain Observed#unknown unknown}. Among the steps, a role binding waits only for those of other bindings.
      */
     public Plan<T> prune() {
         return then(new Step.Prune(null));
@@ -212,7 +212,7 @@ public record Plan<T>(
 
     /**
      * Deletes an observed object, but not another one that has taken its name since. Kubernetes then deletes the objects that
-     * it owns, such as the pods of a Job.
+     * it owns, such as the pods of a Job. A Secret that a user has supplied for {@link #generate} stays, with a Warning Event.
      */
     public Plan<T> delete(KubernetesObject observed) {
         return then(new Step.Delete(target(observed), null, null));
@@ -290,6 +290,7 @@ public record Plan<T>(
      * Like {@link #and}, but a failure in the other plan does not stop the steps that follow it. The failure is still reported
      * and retried, and the finalizers of a deleted resource stay until it ends. Later {@link #prune()} and
      * {@link #remember} steps wait for the other plan, and so does an action that is to be remembered together with a failed one.
+     * A value does not wait if all that is missing are applies that were refused, and none of them runs a Job.
      *
      * <pre>{@code
      * return Plan.of(status).independently(monitoring(seen)).independently(ingress(seen)).and(server(seen));

@@ -12,6 +12,8 @@ import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.cache.Children;
+import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.Remembered;
@@ -94,7 +96,16 @@ public final class Rollout {
             throw new IllegalArgumentException("the rollout of " + meta.getName()
                     + " can only be observed if the resource owns it: take its metadata from ownedMeta or childMeta");
         }
-        return new Rollout(seen, with(workload, meta), null, false, false);
+        return new Rollout(seen, dropRememberedValues(with(workload, meta), seen.meta()), null, false, false);
+    }
+
+    /** They are not written, so they must not change the revision. */
+    private static KubernetesObject dropRememberedValues(KubernetesObject workload, Meta resource) {
+        if (!OwnAnnotations.areVisibleIn(resource)) {
+            return workload;
+        }
+        JsonObject json = Codec.SHARED.encodeObject(workload);
+        return OwnAnnotations.removeCopies(json, resource) ? Codec.SHARED.decode(workload.getClass(), json) : workload;
     }
 
     /**
@@ -193,7 +204,8 @@ public final class Rollout {
         }
         boolean keepsReplicas = autoscaled
                 || (replicas(desired).isEmpty()
-                        && live.flatMap(Rollout::replicas).orElse(1) > 1);
+                        && live.flatMap(Rollout::replicas).orElse(1) > 1
+                        && !FormerBehavior.OMITTED_REPLICAS_ARE_RESET.isSelected());
         return keepsReplicas || replaceable
                 ? plan.then(new Step.ApplyWorkload(desired(), keepsReplicas, replaceable))
                 : plan.apply(desired());

@@ -1,46 +1,79 @@
 package io.operatorlib.internal.compat;
 
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The cases in which two releases have documented different meanings of one call. The later meaning is the default, and
- * {@code OPERATOR_LIB_COMPATIBILITY=765abb2c} selects the earlier one of each.
+ * {@code OPERATOR_LIB_COMPATIBILITY} selects the earlier one by the last release that had it.
+ *
+ * <p>A release does not imply the later ones, because programs of 0.2.0 set {@code 765abb2c} too, for example to keep the Java names
+ * of their fields. {@code 765abb2c,f42bc985} selects the cases of both.
  *
  * <p>The list is closed: a new meaning gets a new name or an option.
  */
 public enum FormerBehavior {
     /** An apply removes only fields of an earlier apply, not those that the operator has created or patched. */
-    APPLY_KEEPS_OTHER_WRITES,
+    APPLY_KEEPS_OTHER_WRITES("765abb2c"),
     /** Values are written as if they had none of Jackson's annotations. */
-    JAVA_NAMES_ARE_WRITTEN,
+    JAVA_NAMES_ARE_WRITTEN("765abb2c"),
     /** A plan with conditions and without a status removes the fields of the status. */
-    CONDITIONS_REPLACE_THE_STATUS,
+    CONDITIONS_REPLACE_THE_STATUS("765abb2c"),
     /** An operator of all namespaces prints the permissions for its Lease and its webhook server only in its ClusterRole. */
-    CLUSTER_ROLES_REPLACE_ROLES,
+    CLUSTER_ROLES_REPLACE_ROLES("765abb2c"),
     /** crash-test tries its faults although a resource ends in a failure for which the scenario does not wait. */
-    FINAL_FAILURE_IS_A_WARNING;
+    FINAL_FAILURE_IS_A_WARNING("765abb2c"),
 
-    /** The environment variable that names the release for which a program was written. */
+    /** Pruning, remembered values and their actions do not wait for an earlier part that waits or fails independently. */
+    PARTS_HOLD_NOTHING_BACK("f42bc985"),
+    /** A namespace that cannot be watched holds back only its own resources. */
+    SKIPPED_NAMESPACES_LOOK_EMPTY("f42bc985"),
+    /** A chaos test accepts a generated value outside a Secret. */
+    GENERATED_VALUES_MAY_BE_COPIED("f42bc985"),
+    /** A copy of a resource in another namespace forgets the children of the original, and does not ask whether it is a restore. */
+    COPIES_START_AFRESH("f42bc985"),
+    /** Any resource may change an object without an owner that another resource has applied. */
+    OWNERLESS_OBJECTS_ARE_SHARED("f42bc985"),
+    /** A rollout without replicas gives up those that it has applied before, so the default of one returns. */
+    OMITTED_REPLICAS_ARE_RESET("f42bc985"),
+    /** An apply removes the keys of a Secret like the fields of any other object, unless they are generated. */
+    APPLY_REMOVES_CREATED_KEYS("f42bc985");
+
+    /** The environment variable that names the releases whose behaviors a program needs, with commas between them. */
     public static final String VARIABLE = "OPERATOR_LIB_COMPATIBILITY";
+
+    private final String release;
+
+    FormerBehavior(String release) {
+        this.release = release;
+    }
 
     /** Tells whether this process has the former behavior. */
     public boolean isSelected() {
-        return areSelected(System.getenv());
+        return System.getenv(VARIABLE) != null && select(System.getenv()).contains(this);
     }
 
     /**
-     * Tells whether an environment selects the former behaviors.
+     * The former behaviors that an environment selects.
      *
      * @throws IllegalArgumentException if the variable names no release, because a typo must not select the other meaning
      */
-    public static boolean areSelected(Map<String, String> environment) {
-        String release = environment.getOrDefault(VARIABLE, "").strip();
-        return switch (release) {
-            case "", "f42bc985" -> false;
-            case "765abb2c", "7fe6d63" -> true;
-            default ->
-                throw new IllegalArgumentException(VARIABLE + " is \"" + release
-                        + "\": set it to 765abb2c for a program of that release or an earlier one, or remove it");
-        };
+    public static Set<FormerBehavior> select(Map<String, String> environment) {
+        String value = environment.getOrDefault(VARIABLE, "").strip();
+        var selected = EnumSet.noneOf(FormerBehavior.class);
+        for (String name : value.split(",", -1)) {
+            String release = switch (name.strip()) {
+                case "7fe6d63" -> "765abb2c";
+                case "", "765abb2c", "f42bc985", "0.2.0" -> name.strip();
+                default ->
+                    throw new IllegalArgumentException(
+                            VARIABLE + " is \"" + value
+                                    + "\": set it to 765abb2c, to f42bc985, or to both with a comma between them, or remove it");
+            };
+            Arrays.stream(values()).filter(each -> each.release.equals(release)).forEach(selected::add);
+        }
+        return selected;
     }
 }

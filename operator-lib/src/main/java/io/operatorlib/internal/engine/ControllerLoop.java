@@ -158,6 +158,16 @@ final class ControllerLoop<S, T> {
         queue.add(key);
     }
 
+    /** Reconciles all resources, because their CRD now keeps fields that earlier writes have lost. */
+    void rewriteStatuses() {
+        reconciler.forgetDroppedFields();
+        for (StoredObject resource : state.observer.selected()) {
+            reasons.note(resource.key(), "its CRD has new fields");
+            state.repeatedWrites.changed(resource.key());
+            queue.add(resource.key());
+        }
+    }
+
     /** Begins to stop: workers take no further keys. */
     void stop() {
         supervisor.stop();

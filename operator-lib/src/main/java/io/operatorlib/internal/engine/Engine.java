@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -80,6 +81,7 @@ public final class Engine implements RunningOperator {
     private volatile Scheduler.@Nullable Task starter;
     private volatile Scheduler.@Nullable Task claimer;
     private volatile Scheduler.@Nullable Task follower;
+    private volatile Scheduler.@Nullable Task schemaFollower;
     private volatile State state = State.STARTING;
 
     /** Why a CRD cannot be used; empty if there is no problem. */
@@ -120,7 +122,16 @@ public final class Engine implements RunningOperator {
                 .forEach(loop -> loop.arrived(resource.key()));
     }
 
+    private void rewriteStatuses(Kind<?, ?> kind) {
+        loops.stream().filter(loop -> loop.kind().equals(kind)).forEach(ControllerLoop::rewriteStatuses);
+    }
+
     private void startSources() {
+        if (schemas.lacksStatusFields()) {
+            schemaFollower = context.threads.fork(
+                    "schemas",
+                    () -> schemas.followStatusFields(() -> state == State.RECONCILING, this::rewriteStatuses));
+        }
         context.claims.ifPresent(claims -> claimer = context.threads.fork(
                 "claims", () -> claims.run(this::arrived, context.precedence.orElseThrow()::confirm)));
         context.foreignClaims.ifPresent(claims -> claims.start(this::arrived));
@@ -249,11 +260,11 @@ public final class Engine implements RunningOperator {
         var tasks = new ArrayList<Scheduler.Task>();
         loops.forEach(loop -> tasks.addAll(loop.tasks()));
         tasks.addAll(context.crds.tasks());
-        Scheduler.Task claiming = claimer;
-        if (claiming != null) {
-            claiming.interrupt();
-            tasks.add(claiming);
-        }
+        Stream.concat(Stream.ofNullable(claimer), Stream.ofNullable(schemaFollower))
+                .forEach(task -> {
+                    task.interrupt();
+                    tasks.add(task);
+                });
         context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
         boolean ended = join(tasks, atMost);
         context.precedence.ifPresent(Precedence::stop);

@@ -11,6 +11,7 @@ import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -170,9 +171,14 @@ final class KeyReconciler<S, T> {
         return held.isPresent() ? withoutPlan(attempt, held.get()) : reconcile(attempt, snapshot.get());
     }
 
+    void forgetDroppedFields() {
+        status.forgetDroppedFields();
+    }
+
     private Gaps gaps(ResourceKey key) {
         boolean local = !key.namespace().isEmpty() && context.settings.has(kind, EngineSettings.Flag.WITHIN_NAMESPACE);
-        return state.observer.gaps(key, () -> local ? List.of() : context.readiness.heldBack());
+        boolean ignoresOthers = local || FormerBehavior.SKIPPED_NAMESPACES_LOOK_EMPTY.isSelected();
+        return state.observer.gaps(key, () -> ignoresOthers ? List.of() : context.readiness.heldBack());
     }
 
     /** The steps that a deleted resource would have if it stayed. If the reconciler does not tell, all steps count as cleanup. */

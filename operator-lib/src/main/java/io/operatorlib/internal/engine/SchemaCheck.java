@@ -28,13 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
  * Checks before the first reconcile that the installed CRDs can store what the operator writes. The API server drops a field of
- * a status without an error if the schema lacks it.
+ * a status without an error if the schema lacks it. That causes a warning, because nothing is decided from a status. The operator
+ * waits only while its webhooks would lose values.
  *
  * <p><b>Limits.</b> Missing fields are looked for only in the operator's own CRDs. A controller of another program's kind may
  * know more fields than it writes.
@@ -46,10 +49,16 @@ final class SchemaCheck {
     /** Short, because a person applies the CRD and waits for the operator. */
     private static final Duration RETRY = Duration.ofSeconds(3);
 
+    /** Longer, because the operator works meanwhile, perhaps for weeks. */
+    private static final Duration STATUS_RETRY = Duration.ofSeconds(10);
+
     private final KubeClient client;
     private final Scheduler scheduler;
     private final CrdRegistration registration;
     private final List<Controller<?, ?>> controllers;
+
+    /** The kinds whose CRDs lack fields of the status. */
+    private final Set<Kind<?, ?>> outdated = new CopyOnWriteArraySet<>();
 
     SchemaCheck(
             KubeClient client, Scheduler scheduler, CrdRegistration registration, List<Controller<?, ?>> controllers) {
@@ -60,7 +69,7 @@ final class SchemaCheck {
     }
 
     /**
-     * Blocks until no field is missing, and returns the names that the CRDs have.
+     * Blocks until no webhook would lose a value, and returns the names that the CRDs have.
      *
      * @param problem receives the reason for the wait, and an empty text at its end
      */
@@ -86,6 +95,36 @@ final class SchemaCheck {
         }
     }
 
+    boolean lacksStatusFields() {
+        return !outdated.isEmpty();
+    }
+
+    /** Reports each kind whose CRD gets its missing fields, and ends after the last one. */
+    void followStatusFields(BooleanSupplier running, Consumer<Kind<?, ?>> completed) {
+        try {
+            while (lacksStatusFields() && running.getAsBoolean()) {
+                scheduler.sleep(STATUS_RETRY);
+                for (Kind<?, ?> kind : List.copyOf(outdated)) {
+                    if (hasStatusFields(kind)) {
+                        scheduler.sleep(RETRY); // until all API servers know the changed CRD
+                        outdated.remove(kind);
+                        completed.accept(kind);
+                    }
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean hasStatusFields(Kind<?, ?> kind) {
+        try {
+            return readSchema(kind, true).findMissingStatusFields().isEmpty();
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            return false; // the next round asks again
+        }
+    }
+
     private JavaNames check() throws MissingFieldsException {
         JavaNames names = JavaNames.DEFAULT;
         for (Kind<?, ?> kind : findWrittenKinds()) {
@@ -101,9 +140,11 @@ final class SchemaCheck {
             }
             InstalledSchema schema = readSchema(kind, crd.isPresent());
             List<String> missing = mayLackFields ? schema.findMissingStatusFields() : List.of();
-            if (!missing.isEmpty()) {
-                throw new MissingFieldsException("the CRD of " + kind + " lacks " + String.join(", ", missing)
-                        + ", which the API server would drop from each write: apply the CRD of this release");
+            if (!missing.isEmpty() && outdated.add(kind)) {
+                LOG.warn(
+                        "the installed CRD lacks fields, and the API server drops them from each write: apply the CRD of this release kind={} fields={}",
+                        kind,
+                        missing);
             }
             var kept = schema.findJavaNames();
             checkWebhooks(kind, crd.filter(own -> own.versions().size() > 1).isPresent(), applied, kept);

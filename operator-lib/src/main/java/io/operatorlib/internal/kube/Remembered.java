@@ -22,6 +22,7 @@ public final class Remembered {
     private static final int HASH_DIGITS = 8;
     private static final Pattern ABOUT_CHILD =
             Pattern.compile("(job|job-order|secret|replicas|child|rotation)\\..*-[0-9a-f]{8}");
+    private static final Pattern UNOWNED_SECRETS = Pattern.compile("secrets\\..*-[0-9a-f]{8}");
 
     private Remembered() {}
 
@@ -62,6 +63,15 @@ public final class Remembered {
     /** Tells whether the library has made a key, for something that it has observed of a child. */
     public static boolean isAboutChild(String key) {
         return ABOUT_CHILD.matcher(key).matches();
+    }
+
+    /** Tells whether an annotation holds a value of a reconciler, and not one of the library. */
+    public static boolean isReconcilersAnnotation(String name) {
+        if (!name.startsWith(PREFIX)) {
+            return false;
+        }
+        String key = name.substring(PREFIX.length());
+        return !isAboutChild(key) && !UNOWNED_SECRETS.matcher(key).matches();
     }
 
     /** Tells whether a key is this start and a hash, with nothing cut off. */

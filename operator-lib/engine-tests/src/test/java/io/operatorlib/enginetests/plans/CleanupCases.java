@@ -112,6 +112,18 @@ interface CleanupCases {
     }
 
     @Test
+    default void aJobThatHasNeverRunDoesNotBlockTheDeletionAfterACleanup() {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> nothing()
+                        .when(seen.deleting(), nothing().run(new DropUser()))
+                        .when(false, nothing().apply(backup(seen))));
+
+        awaitDeletion();
+        assertThat(dropped).hasPositiveValue();
+    }
+
+    @Test
     default void aChildThatIsNotCreatedAgainIsReportedWhileTheFinalizerStays() {
         deleteWith(
                 ControllerOptions.of(APP),
@@ -262,7 +274,7 @@ interface CleanupCases {
                     nothing()
                             .when(due, nothing().run(new DropUser()).remember("dropped", "yes"))
                             .release(FINALIZER);
-                case "after a cleanup" -> notify.and(drop);
+                case "after a cleanup" -> notify.and(drop).release(FINALIZER);
                 default -> drop.and(notify).release(FINALIZER);
             };
         });

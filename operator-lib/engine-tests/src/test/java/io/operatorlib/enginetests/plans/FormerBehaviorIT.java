@@ -18,34 +18,71 @@ import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import testsupport.Command;
 
-/** One program, with the meanings of either release. It needs a process of its own for its environment. */
+/** One program, with the meanings of each release. It needs a process of its own for its environment. */
 class FormerBehaviorIT {
+    private static final List<String> UNTIL_765ABB2C = List.of(
+            "keys: [applied, created]",
+            "phase: null",
+            "status: [allPeers, databaseId, phase, publicUrl] \"RUNNING\"",
+            "bean: {\"accountId\":\"17\",\"etag\":\"v3\"}",
+            "read: 1 2",
+            "has another value as host_name");
+    private static final List<String> AFTER_765ABB2C = List.of(
+            "keys: [applied]",
+            "phase: \"up\"",
+            "status: [all_peers, phase, public_url] \"running\"",
+            "bean: {\"account_id\":\"17\"}",
+            "read: 1 2",
+            "both: new");
+    private static final List<String> UNTIL_F42BC985 = List.of(
+            "initialised beside a failure: true",
+            "pruned beside a waiting part: true",
+            "deleted beside a skipped namespace: true",
+            "the copy starts: true",
+            "shared: new",
+            "replicas: 1",
+            "generated Secret: [password, user]",
+            "a copied ID is accepted: true");
+    private static final List<String> AFTER_F42BC985 = List.of(
+            "initialised beside a failure: false",
+            "pruned beside a waiting part: false",
+            "deleted beside a skipped namespace: false",
+            "the copy starts: false",
+            "shared: old",
+            "replicas: 5",
+            "created Secret: [password, user]",
+            "generated Secret: [password, user]",
+            "a copied ID is accepted: false");
+
     @Test
-    void byDefaultTheLaterMeaningsHold() throws Exception {
-        assertThat(run(""))
-                .contains(
-                        "keys: [applied]",
-                        "phase: \"up\"",
-                        "status: [all_peers, phase, public_url] \"running\"",
-                        "bean: {\"account_id\":\"17\"}",
-                        "read: 1 2",
-                        "both: new");
+    void byDefaultTheLaterMeaningsHold() {
+        assertThat(run("")).contains(AFTER_765ABB2C).contains(AFTER_F42BC985);
     }
 
     @Test
-    void theVariableSelectsTheEarlierMeanings() throws Exception {
-        assertThat(run("765abb2c"))
-                .contains(
-                        "keys: [applied, created]",
-                        "phase: null",
-                        "status: [allPeers, databaseId, phase, publicUrl] \"RUNNING\"",
-                        "bean: {\"accountId\":\"17\",\"etag\":\"v3\"}",
-                        "read: 1 2",
-                        "has another value as host_name");
+    void theEarlierReleaseSelectsOnlyItsOwnMeanings() {
+        assertThat(run("765abb2c")).contains(UNTIL_765ABB2C).contains(AFTER_F42BC985);
+    }
+
+    @Test
+    void theLaterReleaseSelectsOnlyItsOwnMeanings() {
+        assertThat(run("f42bc985"))
+                .contains(AFTER_765ABB2C)
+                .contains(UNTIL_F42BC985)
+                .contains("created Secret: [user]");
+    }
+
+    @Test
+    void bothReleasesSelectAllMeaningsAndACreatedKeyStays() {
+        assertThat(run("765abb2c, f42bc985"))
+                .contains(UNTIL_765ABB2C)
+                .contains(UNTIL_F42BC985)
+                .contains("created Secret: [password, user]");
     }
 
     @Test
@@ -78,6 +115,7 @@ class FormerBehaviorIT {
                 createThenApplyWithoutStatus(shop);
                 writeAnnotatedValues(shop);
             }
+            AmbiguousPlans.printResults();
             var both = Json.parse("{hostName: old, host_name: new}");
             System.out.println(
                     "both: " + Codec.SHARED.decode(NameCases.Peer.class, both).hostName());

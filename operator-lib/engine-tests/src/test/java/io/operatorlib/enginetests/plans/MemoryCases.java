@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is remembered has happened, and stays. */
@@ -56,7 +59,8 @@ interface MemoryCases {
     private void awaitDone(String request) {
         shop().await("the request is done", () -> {
             JsonObject app = shop().get(APPS, "a");
-            return Json.text(app, "status", "phase").equals("{} " + request)
+            return Json.text(app, "status", "phase")
+                            .equals(Map.of("remembered.operatorlib.io/done", request) + " " + request)
                     && Json.text(app, "metadata", "annotations", "remembered.operatorlib.io/done")
                             .equals(request);
         });
@@ -206,5 +210,69 @@ interface MemoryCases {
         assertThat(shop().said("a", "Reconciled")).startsWith("True");
         assertThat(shop().get(Workshop.MAPS, "a-old").keySet()).isEmpty();
         assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    default void theMetadataListsTheValuesOfTheReconcilerAndNotThoseOfTheLibrary() {
+        shop().start(Controller.of(APP)
+                .owns(V1Secret.class)
+                .reconcile(seen -> Plan.of(Status.of(seen.meta().annotations().toString()))
+                        .generate(RecoveryCases.credentials(seen, "login").retained())
+                        .remember("user-bob", "created")));
+        shop().declare("a", "1");
+        shop().declare("a", "2");
+
+        assertThat(Json.text(shop().get(APPS, "a"), "status", "phase"))
+                .isEqualTo("{remembered.operatorlib.io/user-bob=created}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "rollout", "patch"})
+    default void aValueDoesNotReachAChildThatGetsTheAnnotationsOfItsResource(String form) {
+        shop().start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            Map<String, String> annotations = seen.meta().annotations();
+            var web = Workshop.deployment(seen, new V1Container().image("web"));
+            web.getSpec().getTemplate().getMetadata().annotations(annotations);
+            var plan = Plan.of(Status.of("")).remember("round", text(seen));
+            return switch (form) {
+                case "apply" -> plan.apply(web);
+                case "rollout" -> plan.apply(Rollout.of(seen, web));
+                default ->
+                    seen.owned(V1Deployment.class, "a")
+                            .map(live -> plan.patch(live, Map.of("metadata", Map.of("annotations", annotations))))
+                            .orElse(plan.apply(web));
+            };
+        }));
+
+        shop().declare("a", "1");
+        shop().declare("a", "2");
+
+        shop().awaitOutcome("True");
+        assertThat(shop().writes("/deployments/a")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"map,true", "unserved,true", "job,false", "map before a job,false", "create,false", "outage,false"})
+    default void aValueWaitsForARefusedIndependentPartUnlessThatOnlyApplies(String form, boolean stored) {
+        var unserved = Kind.of("absent.example.com", "v1", "Monitor", Spec.class, Status.class);
+        shop().refuse("/a-late", "{'reason':'ServiceUnavailable','message':'try again'}");
+        shop().start(Controller.of(APP).reconcile(seen -> {
+            var plan = Plan.of(Status.of(""));
+            var invalid = new V1ConfigMap().metadata(seen.childMeta("BAD"));
+            Plan<Status> part = switch (form) {
+                case "map" -> plan.apply(invalid);
+                case "unserved" -> plan.apply(unserved.object(seen.childMeta("monitor"), seen.spec()));
+                case "job" -> plan.apply(RecoveryCases.task(seen).metadata(seen.childMeta("BAD")));
+                case "map before a job" -> plan.apply(invalid).apply(RecoveryCases.task(seen));
+                case "create" -> plan.create(invalid);
+                default -> plan.apply(new V1ConfigMap().metadata(seen.childMeta("late")));
+            };
+            return plan.independently(part).remember("first-image", text(seen));
+        }));
+
+        shop().declare("a", "wiki:1");
+
+        assertThat(shop().said("a", "Reconciled")).startsWith("False");
+        assertThat(shop().said("a", "Remembered").contains("wiki:1")).isEqualTo(stored);
     }
 }

@@ -189,20 +189,19 @@ interface NameCases {
     record LargerStatus(String publicUrl, @Nullable String databaseId, PlainPhase phase, List<LargerPeer> allPeers) {}
 
     @Test
-    default void anOperatorWaitsWhileTheCrdLacksAFieldOfItsStatus() {
+    default void anOperatorWorksWhileTheCrdLacksAFieldOfItsStatusAndWritesItLater() {
         var kind = kind(storeWithJavaNames("Outdated").kind(), LargerStatus.class);
         var status = new LargerStatus("url-1", null, PlainPhase.RUNNING, List.of(new LargerPeer("h", 7070)));
-        RunningOperator waiting = shop().launch(Operator.named("apps")
+        shop().start(Operator.named("apps")
                 .crd(Crd.hub(kind))
                 .crdPolicy(CrdPolicy.CHECK)
                 .controller(Controller.of(kind).reconcile(seen -> Plan.of(status))));
 
-        shop().await(
-                        "it names the field",
-                        () -> waiting.problems().toString().contains("lacks status.allPeers[].port,"));
-        assertThat(waiting.ready()).isFalse();
+        assertThat(awaitStatus(kind, "url-1").toString()).doesNotContain("7070");
 
         shop().start(Operator.named("administrator").crd(Crd.hub(kind)));
-        assertThat(awaitStatus(kind, "url-1").toString()).contains("7070");
+        shop().await(
+                        "the new field",
+                        () -> awaitStatus(kind, "url-1").toString().contains("7070"));
     }
 }

@@ -30,6 +30,7 @@ class PlanCasesIT
                 JobCases,
                 NameCases,
                 SecretCases,
+                SecretChangeCases,
                 PruneCases,
                 CleanupCases,
                 CombinationCases,

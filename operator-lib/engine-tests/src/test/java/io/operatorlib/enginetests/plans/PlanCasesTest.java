@@ -25,6 +25,7 @@ class PlanCasesTest
                 JobCases,
                 NameCases,
                 SecretCases,
+                SecretChangeCases,
                 PruneCases,
                 CleanupCases,
                 CombinationCases,

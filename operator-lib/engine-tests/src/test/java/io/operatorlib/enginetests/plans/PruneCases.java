@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1RoleBinding;
+import io.kubernetes.client.openapi.models.V1RoleRef;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -23,10 +25,14 @@ import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose a child is, and when it may be pruned. */
 interface PruneCases {
@@ -231,5 +237,67 @@ interface PruneCases {
 
         shop().declare("a", "web");
         shop().await("it is pruned", () -> !hasMap("a-db"));
+    }
+
+    private static Plan<Status> grant(Observed<Spec, Status> seen) {
+        var role = new V1RoleRef()
+                .apiGroup("rbac.authorization.k8s.io")
+                .kind("ClusterRole")
+                .name("view");
+        return Plan.of(Status.of(""))
+                .apply(new V1RoleBinding().metadata(seen.childMeta(text(seen))).roleRef(role));
+    }
+
+    private boolean hasBinding(String name) {
+        return !shop().get(KindRef.assumed("rbac.authorization.k8s.io/v1", "RoleBinding"), name)
+                .isEmpty();
+    }
+
+    @Test
+    default void aWithdrawnBindingIsPrunedWhileOtherKindsWait() {
+        shop().start(owner().owns(V1RoleBinding.class)
+                .reconcile(seen -> grant(seen)
+                        .when(text(seen).equals("ann"), map(seen, text(seen)))
+                        .prune()));
+        shop().declare("a", "ann");
+
+        shop().declare("a", "bob");
+
+        assertThat(hasBinding("a-ann")).isFalse();
+        assertThat(hasMap("a-ann")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"late", "TYPO"})
+    default void aBindingStaysWhileAnotherOneWaitsOrFollowsAFailure(String successor) {
+        shop().start(owner().owns(V1RoleBinding.class)
+                .reconcile(seen -> Plan.of(Status.of(""))
+                        .independently(map(seen, text(seen)).when(!text(seen).equals("late"), grant(seen)))
+                        .prune()));
+        shop().declare("a", "ann");
+
+        shop().declare("a", successor);
+
+        assertThat(hasBinding("a-ann")).isTrue();
+    }
+
+    @Test
+    default void aChildWhoseOwnerReferenceAPlanRemovesStays() {
+        shop().start(owner().reconcile(seen -> {
+            var plan = map(seen, text(seen));
+            return seen.owned(V1ConfigMap.class, "a-may")
+                    .filter(any -> !text(seen).equals("may"))
+                    .map(report -> plan.patch(report, Map.of("metadata", Map.of("ownerReferences", List.of()))))
+                    .orElse(plan)
+                    .prune();
+        }));
+
+        for (String month : List.of("may", "june", "july")) {
+            shop().declare("a", month);
+        }
+
+        assertThat(shop().said("a", "Reconciled")).startsWith("True");
+        assertThat(hasMap("a-may")).isTrue();
+        assertThat(hasMap("a-june")).isFalse();
     }
 }

@@ -58,7 +58,7 @@ interface RecoveryCases {
                 .addContainersItem(new V1Container().name("c").image("c").addEnvFromItem(source));
     }
 
-    private static V1Job task(Observed<?, ?> seen) {
+    static V1Job task(Observed<?, ?> seen) {
         var pod = podWith(new V1EnvFromSource().configMapRef(new V1ConfigMapEnvSource().name("a-script")));
         return new V1Job()
                 .metadata(seen.childMeta("job"))
@@ -144,7 +144,7 @@ interface RecoveryCases {
         awaitGone(JOBS, "a-job");
     }
 
-    private static GeneratedSecret credentials(Observed<?, ?> seen, String name) {
+    static GeneratedSecret credentials(Observed<?, ?> seen, String name) {
         return GeneratedSecret.of(new V1Secret().metadata(seen.childMeta(name))).password("password");
     }
 
@@ -167,7 +167,7 @@ interface RecoveryCases {
         assertThat(Json.uid(shop().get(MAPS, "a-data"))).isNotEmpty().isEqualTo(before);
     }
 
-    private static V1StatefulSet database(Observed<?, ?> seen, String secret, String size) {
+    static V1StatefulSet database(Observed<?, ?> seen, String secret, String size) {
         var pod = podWith(new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(secret)));
         var set = Resources.statefulSet(seen.childMeta("db"), Map.of("app", "a"), 1, new V1PodTemplateSpec().spec(pod));
         set.getSpec()
@@ -179,6 +179,19 @@ interface RecoveryCases {
     private String readDatabase() {
         return Json.object(shop().get(KindRef.assumed("apps/v1", "StatefulSet"), "a-db"), "spec")
                 .toString();
+    }
+
+    @Test
+    default void aSecretThatIsNotRetainedIsRotatedByItsName() {
+        startWith(seen ->
+                blank().generate(credentials(seen, text(seen))).apply(database(seen, "a-" + text(seen), "1Gi")));
+        shop().declare("a", "old");
+
+        shop().declare("a", "new");
+
+        assertThat(readDatabase()).contains("a-new");
+        assertThat(shop().get(SECRETS, "a-old").keySet()).isNotEmpty();
+        shop().await("the Event", () -> shop().warnings().toString().contains("VolumesNotChecked"));
     }
 
     @ParameterizedTest

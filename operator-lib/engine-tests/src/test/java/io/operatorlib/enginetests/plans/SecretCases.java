@@ -28,7 +28,6 @@ import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -80,20 +79,16 @@ interface SecretCases {
     }
 
     @Test
-    default void secretValuesSurviveAppliesPatchesAndPruning() {
+    default void secretValuesSurviveAppliesAndPruning() {
         operate(seen -> switch (text(seen)) {
             case "generate" -> report(seen).generate(password(seen));
             case "label" -> report(seen).apply(login(seen));
             case "overwrite" -> report(seen).apply(login(seen).putStringDataItem("password", "x"));
-            case "text" ->
-                report(seen).patch(seen.owned(V1Secret.class).get(0), Map.of("stringData", Map.of("password", "x")));
-            case "clear" ->
-                report(seen).patch(seen.owned(V1Secret.class).get(0), Collections.singletonMap("data", null));
             default -> report(seen).prune();
         });
         shop().declare("a", "generate");
         String first = storedPassword();
-        for (String step : List.of("label", "prune", "overwrite", "text", "clear")) {
+        for (String step : List.of("label", "prune", "overwrite")) {
             shop().declare("a", step);
             assertThat(storedPassword()).as(step).isEqualTo(first);
             awaitOutcome(List.of("label", "prune").contains(step) ? "True" : "False SecretProtected");

@@ -94,6 +94,9 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
     private JsonObject secretValues(JsonObject fields) {
         JsonObject values = isSecret() ? fields.deepCopy() : new JsonObject();
         values.remove("f:metadata");
+        if (FormerBehavior.APPLY_REMOVES_CREATED_KEYS.isSelected()) {
+            values.remove("f:data");
+        }
         return values;
     }
 

@@ -72,11 +72,9 @@ final class Cleanup {
         return depth > 0 && depth == ordinaryWaits.get().getOrDefault(name, 0) && isCandidate(step);
     }
 
-    /** Tells whether the plan has a cleanup, and that begins only after this step. */
-    boolean beginsAfter(Step step) {
-        List<Step> steps = StepTargets.flatten(plan).toList();
-        return steps.stream().anyMatch(this::includesWaiting)
-                && steps.subList(0, steps.indexOf(step)).stream().noneMatch(this::includesWaiting);
+    /** Tells whether the plan has a step that is certainly cleanup. */
+    boolean exists() {
+        return StepTargets.flatten(plan).anyMatch(this::includesWaiting);
     }
 
     /** Tells whether a waiting step has the form of a cleanup: its effect outlasts the resource, and its part builds no application. */

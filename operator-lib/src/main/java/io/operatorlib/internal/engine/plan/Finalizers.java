@@ -33,7 +33,6 @@ final class Finalizers {
     private final Writer writer;
     private final boolean explicit;
     private final AtomicBoolean warned = new AtomicBoolean();
-    private final AtomicBoolean warnedOfSkipped = new AtomicBoolean();
 
     /** @param explicit whether only {@link Plan#release} removes a finalizer */
     Finalizers(Controller<?, ?> controller, Writer writer, boolean explicit) {
@@ -122,15 +121,6 @@ final class Finalizers {
                 failure.message() + ". To finish the deletion, " + remedy + "clean up by hand and remove the finalizer "
                         + names,
                 failure.atLeast());
-    }
-
-    void warnOfSkipped(String step) {
-        if (!warnedOfSkipped.getAndSet(true)) {
-            LOG.warn(
-                    "a step that waits before the cleanup keeps no finalizer: if it should, use Plan.release kind={} step=\"{}\"",
-                    controller.kind(),
-                    step);
-        }
     }
 
     /** The controller's finalizers for which a deletion waits. */

@@ -220,7 +220,7 @@ public final class PlanExecutor<S, T> {
         }
 
         private End end() throws InterruptedException {
-            var ledger = new StepLedger(from.gaps());
+            var ledger = new StepLedger(from.gaps(), runner.targets(), runner.warnings());
             pruner.announce(plan.steps(), from.meta());
             try {
                 if (tries(MEMORY, this::checkRestore)
@@ -263,7 +263,7 @@ public final class PlanExecutor<S, T> {
             if (finalizers.held(from.meta()).findAny().isPresent()) {
                 runner.secrets().showRestored(attempt, ordinary, from);
             }
-            runner.memory().checkNamespace(from, () -> pruner.hasStrays(from.key()));
+            runner.memory().checkNamespace(attempt, from, () -> pruner.hasStrays(from.key()));
             return false;
         }
 
@@ -313,11 +313,12 @@ public final class PlanExecutor<S, T> {
                     continue;
                 }
                 String name = runner.targets().describe(step);
+                List<Step> rest = steps.subList(i, steps.size());
                 if (onlyAdding
                         && !adds(step)
                         && !(step instanceof Step.Keep)
                         && !(step instanceof Step.ApplyWorkload && !objectHeldBack)) {
-                    ledger.add(name, State.SKIPPED);
+                    ledger.add(name, State.SKIPPED, rest);
                     break;
                 }
                 try {
@@ -325,7 +326,7 @@ public final class PlanExecutor<S, T> {
                         ledger.checkRememberedAction();
                     }
                     if (!from.meta().deleting()) { // a cleanup judges each step by those before it
-                        effects.addAll(groups.sendNext(steps.subList(i, steps.size()), this::prepare));
+                        effects.addAll(groups.sendNext(rest, this::prepare));
                     }
                     run(step, name, ledger, values);
                     jobs.mark(attempt, step, values, from);
@@ -334,11 +335,14 @@ public final class PlanExecutor<S, T> {
                 } catch (Exception e) {
                     if (!Skipped.isReason(e)) {
                         groups.dropResults();
-                        ledger.add(name, State.FAILED);
+                        ledger.addFailure(Failure.of(name, e), rest);
                         failed(name, e);
                         return;
                     }
-                    ledger.add(name, State.WAITING);
+                    ledger.add(
+                            name,
+                            e instanceof KindNotServedException ? State.NOT_SERVED : State.WAITING,
+                            List.of(step));
                     if (step instanceof Step.Prune) {
                         failed(name, e); // a child that stays for now keeps no later step from running
                     } else {

@@ -35,6 +35,7 @@ import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -230,7 +231,11 @@ final class Pruner {
         return kind.group().isEmpty() ? ONLY_IF_NAMED.contains(kind.kind()) : explicit && isCustom(kind);
     }
 
-    private static boolean losesData(KindRef kind) {
+    static boolean isBinding(KindRef kind) {
+        return kind.group().equals("rbac.authorization.k8s.io") && kind.kind().endsWith("RoleBinding");
+    }
+
+    static boolean losesData(KindRef kind) {
         return isCustom(kind)
                 || ONLY_IF_NAMED.contains(kind.kind())
                 || kind.kind().equals("StatefulSet");
@@ -241,7 +246,10 @@ final class Pruner {
     }
 
     private List<WatchSelector> checkedSelectors(Step.Prune step) {
-        List<WatchSelector> selectors = selectors(step).toList();
+        // the first child that has to wait ends the step, and bindings wait for less than the others
+        List<WatchSelector> selectors = selectors(step)
+                .sorted(Comparator.comparing(each -> !isBinding(each.kind())))
+                .toList();
         ObjectKind<?> only = step.kind();
         if (only != null && selectors.isEmpty()) {
             throw new IllegalArgumentException(
@@ -340,7 +348,7 @@ final class Pruner {
                 awaited = user;
                 return false;
             }
-            ledger.checkPrune(target.toString(), losesData(target.kind()));
+            ledger.checkPrune(target);
             attempt.checkChildrenSeen();
             if (runner.secrets().areUnseen(attempt, plan, from)) {
                 attempt.postponePruning(); // the plan goes on, because a later value may record the generation
@@ -363,15 +371,16 @@ final class Pruner {
             }
             Verdict verdict = judge(target, child, records);
             if (verdict == Verdict.LATER) {
-                ledger.checkPrune(target.toString(), losesData(target.kind()));
+                ledger.checkPrune(target);
                 attempt.repeatAfter(SIBLING_WAIT);
             } else if (verdict == Verdict.IN_DOUBT) {
                 doubts.add(target + " stays, because another controller may have applied it: delete it, or name it in a"
                         + " plan, for example with keep");
             } else if (verdict == Verdict.PRUNE && stray && !wasRestored(child)) {
-                doubts.add(
-                        target + " stays, because it has lost its owner reference: delete it, or remove its annotation "
-                                + records.get(0).annotation() + " to keep it");
+                runner.warnings()
+                        .warnOnce(
+                                "a child is not pruned, because its owner reference was removed: delete it if it is not needed",
+                                target.toString());
                 return false;
             }
             return verdict == Verdict.PRUNE;
@@ -397,8 +406,7 @@ final class Pruner {
             }
             return siblings.isAlone()
                     ? Verdict.PRUNE
-                    : siblings.judge(
-                            writer.applier(), from.meta(), target, ledger.allowsPrune(losesData(target.kind())));
+                    : siblings.judge(writer.applier(), from.meta(), target, ledger.allowsPrune(target.kind()));
         }
 
         /** A user or the garbage collector removes an owner reference from the managed fields too. A restore does not. */
@@ -413,7 +421,7 @@ final class Pruner {
                 attempt.checkChildrenSeen();
             }
             if (from.key().namespace().isEmpty() && !from.gaps().namespaces().isEmpty()) {
-                ledger.checkPrune("any child that cannot be seen", false);
+                ledger.checkAllChildrenVisible();
             }
             if (!doubts.isEmpty()) {
                 throw new StepRefusedException(

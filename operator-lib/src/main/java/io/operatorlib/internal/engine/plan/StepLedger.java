@@ -1,8 +1,17 @@
 package io.operatorlib.internal.engine.plan;
 
 import com.google.common.base.Suppliers;
+import io.operatorlib.Outcome;
+import io.operatorlib.Step;
+import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Gaps;
+import io.operatorlib.internal.engine.write.PlanWarnings;
+import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,9 +24,14 @@ import java.util.stream.Stream;
  * <p>Pruning and the release of a finalizer depend on all earlier steps. A remembered value depends on the earlier steps of its own
  * sequence. If it follows an action, it records that action, and only an unfinished action before that one still counts: otherwise an
  * unrelated failure would repeat the action for as long as it lasts.
+ *
+ * <p>There are two exceptions, which cause a warning. A role binding is pruned as soon as the other bindings are done, because it
+ * grants access that was withdrawn. A value does not wait for independent applies that were refused, unless one runs a Job.
  */
 final class StepLedger {
     private final Gaps gaps;
+    private final StepTargets targets;
+    private final PlanWarnings warnings;
     private final List<Entry> entries;
     private final int first;
     private final List<Entry> runningJobs = new ArrayList<>();
@@ -38,6 +52,10 @@ final class StepLedger {
         /** It has started a Job of a cleanup, which the deletion of its owner would end. */
         RUNNING("has a Job that has not succeeded"),
         SKIPPED("was skipped"),
+        /** It has failed for another reason than an unavailable API server, so a retry may never help. */
+        REFUSED("has failed"),
+        /** Its kind has no CRD. */
+        NOT_SERVED("waits"),
         FAILED("has failed");
 
         private final String text;
@@ -47,14 +65,21 @@ final class StepLedger {
         }
     }
 
-    private record Entry(String step, Supplier<State> state, boolean openAction) {}
-
-    StepLedger(Gaps gaps) {
-        this(gaps, new ArrayList<>());
+    /** @param undone the steps that are missing unless the state is done: this one, and those that it has stopped */
+    private record Entry(String step, Supplier<State> state, boolean openAction, List<Step> undone) {
+        boolean isOpen() {
+            return state.get() != State.DONE;
+        }
     }
 
-    private StepLedger(Gaps gaps, List<Entry> entries) {
+    StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings) {
+        this(gaps, targets, warnings, new ArrayList<>());
+    }
+
+    private StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings, List<Entry> entries) {
         this.gaps = gaps;
+        this.targets = targets;
+        this.warnings = warnings;
         this.entries = entries;
         this.first = entries.size();
         this.lastAction = first;
@@ -62,22 +87,34 @@ final class StepLedger {
 
     /** The ledger of an independent sequence that begins here. */
     StepLedger beginPart() {
-        var part = new StepLedger(gaps, entries);
+        var part = new StepLedger(gaps, targets, warnings, entries);
         part.runningJobs.addAll(runningJobs);
         return part;
     }
 
     void add(String step, State state) {
-        var entry = new Entry(step, () -> state, false);
+        add(step, state, List.of());
+    }
+
+    /** @param undone this step, and the later ones that it keeps from running */
+    void add(String step, State state, List<Step> undone) {
+        var entry = new Entry(step, () -> state, false, undone);
         entries.add(entry);
         if (state == State.RUNNING) {
             runningJobs.add(entry);
         }
     }
 
+    /** Adds the failure of the first of these steps, which ends their sequence. */
+    void addFailure(Failure failure, List<Step> undone) {
+        boolean passing =
+                FailureCauses.of(failure.step(), failure.reason(), failure.message()) == Outcome.Cause.UNAVAILABLE;
+        add(failure.step(), passing ? State.FAILED : State.REFUSED, undone);
+    }
+
     /** Adds the failure of an independent part with an action that the part does not remember itself. */
     void addFailedAction(String step) {
-        entries.add(new Entry(step, () -> State.FAILED, true));
+        entries.add(new Entry(step, () -> State.FAILED, true, List.of()));
     }
 
     boolean hasDoneAction() {
@@ -95,22 +132,40 @@ final class StepLedger {
      * @param unrecordedAction whether it is an action that its own part does not remember
      * @param state is done if nothing is left for it to do. It may cost a request, so it is asked only when that matters
      */
-    void addWaiting(String step, boolean unrecordedAction, Supplier<State> state) {
-        entries.add(new Entry(step, Suppliers.memoize(state::get), unrecordedAction));
+    void addWaiting(String name, Step step, boolean unrecordedAction, Supplier<State> state) {
+        entries.add(new Entry(name, Suppliers.memoize(state::get), unrecordedAction, List.of(step)));
     }
 
-    boolean allowsPrune(boolean holdsData) {
-        return gaps.all().isEmpty()
-                && neededToPrune(holdsData).allMatch(entry -> entry.state().get() == State.DONE);
+    boolean allowsPrune(KindRef kind) {
+        return gaps.all().isEmpty() && neededToPrune(kind).noneMatch(Entry::isOpen);
     }
 
-    void checkPrune(String child, boolean holdsData) {
-        check(child + " stays", gaps.all(), neededToPrune(holdsData));
+    void checkPrune(ObjectRef child) {
+        check(child + " stays", gaps.all(), neededToPrune(child.kind()));
+        if (Pruner.isBinding(child.kind())) {
+            warnOfOpen(
+                    "a role binding is pruned although this step is not done: if it is still needed, use Plan.keep",
+                    neededToPrune(false));
+        }
+    }
+
+    void checkAllChildrenVisible() {
+        check("any child that cannot be seen stays", gaps.all(), Stream.empty());
+    }
+
+    private Stream<Entry> neededToPrune(KindRef kind) {
+        return neededToPrune(Pruner.losesData(kind)).filter(entry -> !Pruner.isBinding(kind) || lacksBinding(entry));
     }
 
     /** What looks like a cleanup may also be an export, for which a child with data has to wait. */
     private Stream<Entry> neededToPrune(boolean holdsData) {
-        return entries.stream().filter(entry -> holdsData || entry.state().get() != State.PERHAPS_CLEANUP);
+        return entriesFrom(0).filter(entry -> holdsData || entry.state().get() != State.PERHAPS_CLEANUP);
+    }
+
+    private boolean lacksBinding(Entry entry) {
+        return StepTargets.flatten(entry.undone())
+                .flatMap(step -> targets.kindOf(step).stream())
+                .anyMatch(Pruner::isBinding);
     }
 
     /** A cleanup must not destroy what its last backup still reads. */
@@ -126,7 +181,23 @@ final class StepLedger {
         check(
                 "the value is not stored",
                 gaps.namespaces(),
-                Stream.concat(openActions(), entries.stream().skip(lastAction)));
+                Stream.concat(openActions(), entriesFrom(lastAction).filter(entry -> !lacksOnlyRefusedApplies(entry))));
+        warnOfOpen(
+                "a value is stored although this independent step has failed: if it records the step, move it into that part",
+                entriesFrom(lastAction));
+    }
+
+    /** Only an independent part has such an entry before a value, because the value's own sequence would have ended there. */
+    private boolean lacksOnlyRefusedApplies(Entry entry) {
+        State state = entry.state().get();
+        return (state == State.REFUSED || state == State.NOT_SERVED)
+                && StepTargets.flatten(entry.undone())
+                        .allMatch(step -> (StepTargets.applied(step).isPresent()
+                                        || step instanceof Step.Keep
+                                        || step instanceof Step.Remember)
+                                && targets.kindOf(step)
+                                        .filter(RecordedJobs.JOBS::equals)
+                                        .isEmpty());
     }
 
     /** An action that could not be remembered afterwards would run again with each retry. */
@@ -135,7 +206,17 @@ final class StepLedger {
     }
 
     private Stream<Entry> openActions() {
-        return entries.stream().skip(first).filter(Entry::openAction);
+        return entriesFrom(first).filter(Entry::openAction);
+    }
+
+    /** The entries that can hold back pruning, a value or its action. */
+    private Stream<Entry> entriesFrom(int index) {
+        Stream<Entry> all = entries.stream().skip(index);
+        return FormerBehavior.PARTS_HOLD_NOTHING_BACK.isSelected() ? all.filter(runningJobs::contains) : all;
+    }
+
+    private void warnOfOpen(String problem, Stream<Entry> passed) {
+        passed.filter(Entry::isOpen).findFirst().ifPresent(open -> warnings.warnOnce(problem, open.step()));
     }
 
     /** @throws StepRefusedException if the step has to wait */
@@ -143,7 +224,7 @@ final class StepLedger {
         if (!unknown.isEmpty()) {
             throw new StepRefusedException(StepRefusedException.INCOMPLETE, result + ", because " + unknown.get(0));
         }
-        needed.filter(entry -> entry.state().get() != State.DONE).findFirst().ifPresent(open -> {
+        needed.filter(Entry::isOpen).findFirst().ifPresent(open -> {
             throw new StepRefusedException(
                     StepRefusedException.WAITING,
                     result + ", because the step \"" + open.step() + "\" "

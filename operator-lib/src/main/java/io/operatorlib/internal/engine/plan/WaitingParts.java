@@ -1,9 +1,11 @@
 package io.operatorlib.internal.engine.plan;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.DryRunCreation;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.plan.StepLedger.State;
 import io.operatorlib.internal.engine.write.DesiredObject;
@@ -41,6 +43,7 @@ record WaitingParts<S, T>(
             String name = runner.targets().describe(step);
             ledger.addWaiting(
                     name,
+                    step,
                     StepTargets.performs(step) && unrecordedAction,
                     () -> from.meta().deleting() ? judgeForRelease(step, result) : judgeWaiting(step, result));
         }
@@ -71,11 +74,14 @@ record WaitingParts<S, T>(
         if (certain) {
             return State.WAITING_CLEANUP;
         }
-        if (Cleanup.hasRelease(plan.steps()) || !cleanup.beginsAfter(step)) {
+        if (Cleanup.hasRelease(plan.steps()) || !cleanup.exists()) {
             return State.IN_DOUBT;
         }
-        // programs without a release rely on their cleanup to end the finalizer, whatever waits before it
-        finalizers.warnOfSkipped(runner.targets().describe(step));
+        // programs without a release rely on their cleanup to end the finalizer, whatever waits beside it
+        runner.warnings()
+                .warnOnce(
+                        "a step that waits beside the cleanup keeps no finalizer: if it should, use Plan.release",
+                        runner.targets().describe(step));
         return State.DONE;
     }
 
@@ -103,10 +109,12 @@ record WaitingParts<S, T>(
                     .isPresent();
         }
         if (step instanceof Step.Patch patch) {
+            JsonObject change = Codec.SHARED.encodePatch(patch.patch());
+            OwnAnnotations.removeCopies(change, state.meta());
             return runner.targets()
                     .target(patch.target())
                     .flatMap(target -> runner.live(attempt, target))
-                    .filter(live -> Json.equal(Json.merged(live, Codec.SHARED.encodePatch(patch.patch())), live))
+                    .filter(live -> Json.equal(Json.merged(live, change), live))
                     .isPresent();
         }
         if (step instanceof Step.Generate generate) {

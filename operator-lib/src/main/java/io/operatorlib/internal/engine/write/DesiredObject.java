@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Meta;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -25,6 +26,7 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
      * @param resource the resource whose plan it is
      */
     static DesiredObject of(KindRef kind, JsonObject json, Meta resource) {
+        OwnAnnotations.removeCopies(json, resource);
         json.addProperty("apiVersion", kind.apiVersion());
         json.addProperty("kind", kind.kind());
         JsonObject meta = Json.object(json, "metadata");

@@ -26,6 +26,8 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
+import io.operatorlib.internal.access.AccessCheck;
+import io.operatorlib.internal.access.RequiredPermission;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -314,23 +316,37 @@ final class EarlierVolumes {
                 || Json.text(from.object(), "metadata", "annotations", ACCEPT).equals(resource.uid())) {
             return;
         }
+        String unchecked =
+                "the operator may not check whether " + workload.key().name() + " has earlier volumes";
         try {
             if (writer.client()
                     .find(kindOf(workload), workload.key())
                     .filter(live -> Owners.include(live, resource.uid()))
-                    .isEmpty()) {
-                workload.templateClaims().forEach(name -> checkClaim(attempt, secret, workload, name, from, since));
-                workload.namedClaims().forEach(name -> checkClaim(attempt, secret, workload, name, from, since));
+                    .isPresent()) {
+                return;
+            }
+            String namespace = workload.key().namespace();
+            boolean mayGetAll = mayGetClaim(namespace, "");
+            for (String name : workload.claims()) {
+                if (!mayGetAll && !mayGetClaim(namespace, name)) {
+                    warn(attempt, secret, unchecked);
+                    return;
+                }
+                checkClaim(attempt, secret, workload, name, from, since);
             }
         } catch (ApiException e) {
             if (e.code() != 403) {
                 throw e;
             }
-            warn(
-                    attempt,
-                    secret,
-                    "the operator may not check whether " + workload.key().name() + " has earlier volumes");
+            warn(attempt, secret, unchecked);
         }
+    }
+
+    /** Asks first, because a refused request fails users' tests of their roles. An empty name stands for all claims. */
+    private boolean mayGetClaim(String namespace, String name) {
+        var permission =
+                new RequiredPermission("", CLAIMS.plural(), name, "get", namespace, RequiredPermission.Need.IF_PLANNED);
+        return AccessCheck.isGranted(writer.client(), permission, namespace);
     }
 
     private void checkClaim(
@@ -367,7 +383,7 @@ final class EarlierVolumes {
         warn(attempt, secret, "the PersistentVolumeClaim " + name + " is older than this resource");
     }
 
-    private static void warn(ReconcileAttempt attempt, ObjectRef secret, String doubt) {
+    static void warn(ReconcileAttempt attempt, ObjectRef secret, String doubt) {
         LOG.warn("new values may not match existing data object={} problem=\"{}\"", secret, doubt);
         attempt.warn(
                 "VolumesNotChecked",

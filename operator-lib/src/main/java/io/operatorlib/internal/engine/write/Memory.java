@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.write;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -99,7 +101,7 @@ public final class Memory {
      * @param childrenRestored tells whether children have arrived with the resource
      * @throws StepRefusedException if nothing tells which of the two has happened
      */
-    public void checkNamespace(Snapshot<?, ?> from, BooleanSupplier childrenRestored) {
+    public void checkNamespace(ReconcileAttempt attempt, Snapshot<?, ?> from, BooleanSupplier childrenRestored) {
         RememberedValues known = RememberedValues.of(from.object());
         if (from.meta().deleting() || known.writtenFor().equals(from.key())) {
             return;
@@ -107,7 +109,6 @@ public final class Memory {
         String namespace = from.key().namespace();
         List<String> aboutChildren = known.values().keySet().stream()
                 .filter(Remembered::isAboutChild)
-                .map(Remembered::annotation)
                 .toList();
         if (aboutChildren.isEmpty()
                 || Json.text(from.object(), "metadata", "annotations", RememberedValues.RESTORED_INTO)
@@ -116,13 +117,19 @@ public final class Memory {
                 || hasRestoredManagers(from)) {
             return;
         }
+        if (FormerBehavior.COPIES_START_AFRESH.isSelected()) {
+            var forgotten = new HashMap<String, @Nullable String>();
+            aboutChildren.forEach(key -> forgotten.put(key, null));
+            store(attempt, from, forgotten);
+            throw new StaleObservationException("the plan was made with the values of another namespace");
+        }
         throw new StepRefusedException(
                 StepRefusedException.MOVED,
                 "the resource remembers its children in the namespace "
                         + known.writtenFor().namespace()
                         + ". If their data was restored here, annotate it with " + RememberedValues.RESTORED_INTO + "="
                         + namespace + ". For a fresh start, remove the annotations "
-                        + String.join(", ", aboutChildren));
+                        + aboutChildren.stream().map(Remembered::annotation).collect(Collectors.joining(", ")));
     }
 
     /** A backup tool restores the managed fields, whereas kubectl leaves them out of a copy. */

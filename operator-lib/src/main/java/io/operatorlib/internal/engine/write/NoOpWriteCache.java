@@ -54,6 +54,10 @@ public final class NoOpWriteCache {
         }
     }
 
+    synchronized void forget(Part part) {
+        results.keySet().removeIf(key -> key.part() == part);
+    }
+
     /** Tells whether the object still equals the result of the same request. */
     boolean test(ObjectRef target, Part part, JsonObject toSend, JsonObject live) {
         var key = new Key(target, part);

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.ManagedFields;
@@ -107,7 +108,9 @@ public final class Owners {
                 throw taken(desired.target(), owner, resource);
             }
         }
-        otherResource(live, resource).ifPresent(other -> {
+        boolean shared =
+                references(desired.json()).isEmpty() && FormerBehavior.OWNERLESS_OBJECTS_ARE_SHARED.isSelected();
+        otherResource(live, resource).filter(other -> !shared).ifPresent(other -> {
             throw taken(desired.target(), "and belongs to " + primary.kind() + " " + other.resource());
         });
         if (include(desired.json(), resource.uid()) && !include(live, resource.uid())) {

@@ -6,6 +6,7 @@ import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.fields.NamedItems;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -22,6 +23,7 @@ record Patcher(StepRunner<?, ?> runner, Writer writer, Codec codec) {
                 .target(of)
                 .orElseThrow(() -> new StaleObservationException(of.key() + " no longer exists"));
         JsonObject patch = codec.encodePatch(change);
+        OwnAnnotations.removeCopies(patch, from.meta());
         Owners.checkScope(new ObjectRef(writer.client().located(target.kind()), target.key()), patch, from.meta());
         JsonObject content = patch;
         Optional<JsonObject> live = runner.live(attempt, target);

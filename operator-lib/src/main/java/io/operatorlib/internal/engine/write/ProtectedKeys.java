@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Step;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.ManagedFields;
@@ -11,6 +12,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ObjectRef;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Keeps applies, patches and pruning from destroying a generated value. A key is protected if the resource remembers it or the
+ * Keeps applies and pruning from destroying a generated value. A key is protected if the resource remembers it or the
  * Secret records it, so also after a release has dropped the {@code generate} step.
  */
 public final class ProtectedKeys {
@@ -57,6 +59,22 @@ public final class ProtectedKeys {
         return keys;
     }
 
+    /** Tells whether the operator has made a Secret with these keys, perhaps before a restore. */
+    boolean isOurs(JsonObject live, Collection<String> keys, String owner) {
+        return Owners.include(live, owner)
+                || !SecretDocument.generatedKeys(live).isEmpty()
+                || ourEntries(live).stream()
+                        .map(ManagedFields::fields)
+                        .anyMatch(fields ->
+                                keys.stream().allMatch(key -> Json.at(fields, "f:data", "f:" + key) != null));
+    }
+
+    List<JsonObject> ourEntries(JsonObject live) {
+        return ManagedFields.entries(live).stream()
+                .filter(entry -> writer.managers().ours(Json.text(entry, "manager")))
+                .toList();
+    }
+
     /** The object to apply so that no generated value is removed, and no retained Secret gets its owner back. */
     DesiredObject protect(
             ReconcileAttempt attempt,
@@ -78,7 +96,7 @@ public final class ProtectedKeys {
         }
         requireKept(target, keys, live, Json.merged(live, desired.json()));
         keys.stream()
-                .filter(key -> isApplied(live, key))
+                .filter(key -> isApplied(live, key) || isTakenOver(target, live, key))
                 .forEach(key -> SecretDocument.put(desired.json(), "data", key, Json.text(live, "data", key)));
         return Collections.disjoint(keys, Json.object(desired.json(), "data").keySet())
                 ? desired
@@ -96,21 +114,49 @@ public final class ProtectedKeys {
                         || Json.at(fields, "f:stringData", "f:" + key) != null);
     }
 
-    /** Refuses a merge patch that would change or remove a generated value. */
+    /** Tells whether the first apply would take a key over. A Secret from an earlier release does not record its generated keys. */
+    private boolean isTakenOver(ObjectRef target, JsonObject live, String key) {
+        return FormerBehavior.APPLY_REMOVES_CREATED_KEYS.isSelected()
+                && ManagedFields.applied(live, writer.applier()).isEmpty()
+                && SecretDocument.generatedKeys(live).isEmpty()
+                && writer.find(target, Json.uid(live)).stream() // a cache lacks some managed fields
+                        .flatMap(whole -> ourEntries(whole).stream())
+                        .anyMatch(entry -> Json.at(ManagedFields.fields(entry), "f:data", "f:" + key) != null);
+    }
+
+    /** Warns of a merge patch that changes or removes a generated value, and refuses it if a user has supplied the Secret. */
     void checkPatch(
             ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject patch, Snapshot<?, ?> from) {
         Set<String> keys = of(attempt, target, live, from);
-        if (!keys.isEmpty()) {
-            JsonObject after = Json.merged(live, patch).getAsJsonObject().deepCopy();
-            DesiredObject.moveStringData(after);
-            requireKept(target, keys, live, after);
+        if (keys.isEmpty()) {
+            return;
         }
+        JsonObject after = Json.merged(live, patch).getAsJsonObject().deepCopy();
+        DesiredObject.moveStringData(after);
+        List<String> changed = findChanged(keys, live, after);
+        if (changed.isEmpty()) {
+            return;
+        }
+        if (new SuppliedSecrets(runner, writer).include(attempt, target, Json.uid(live), from)) {
+            throw new StepRefusedException(
+                    StepRefusedException.SECRET_PROTECTED,
+                    "the step would destroy the values " + changed + " that a user has supplied in " + target
+                            + ": leave out these keys, or change them by hand");
+        }
+        runner.warnings()
+                .warnOnce(
+                        "a patch changes or removes a generated value, which existing data may need",
+                        target + " " + changed);
+    }
+
+    private static List<String> findChanged(Set<String> keys, JsonObject before, JsonElement after) {
+        return keys.stream()
+                .filter(key -> !Json.equal(Json.at(before, "data", key), Json.at(after, "data", key)))
+                .toList();
     }
 
     static void requireKept(ObjectRef target, Set<String> keys, JsonObject before, JsonElement after) {
-        List<String> changed = keys.stream()
-                .filter(key -> !Json.equal(Json.at(before, "data", key), Json.at(after, "data", key)))
-                .toList();
+        List<String> changed = findChanged(keys, before, after);
         if (!changed.isEmpty()) {
             throw new StepRefusedException(
                     StepRefusedException.SECRET_PROTECTED,

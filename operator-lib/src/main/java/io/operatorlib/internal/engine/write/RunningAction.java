@@ -14,6 +14,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -84,6 +85,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     public <O extends KubernetesObject> O create(O object) {
         JsonObject json = ObjectCodec.encode(codec, object);
         ObjectRef target = target(object, json);
+        OwnAnnotations.removeCopies(json, resource);
         Owners.checkScope(target, json, resource);
         return like(object, send(() -> {
             writer.complete(attempt, object, target, json, Optional.empty());
@@ -95,6 +97,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     public <O extends KubernetesObject> O patch(O object, Map<String, ?> mergePatch) {
         JsonObject json = stored(object);
         JsonObject patch = codec.encodePatch(mergePatch);
+        OwnAnnotations.removeCopies(patch, resource);
         JsonObject metadata = Json.object(patch, "metadata");
         metadata.addProperty("resourceVersion", Json.resourceVersion(json));
         metadata.addProperty("uid", Json.uid(json));

@@ -87,9 +87,9 @@ public final class SecretGenerator<S, T> {
     }
 
     /** A Secret that a plan deletes is not lost. This comes first, because after the deletion no plan names it any more. */
-    void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<S, T> from) {
+    void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<?, ?> from) {
         if (UnownedSecrets.isSecret(target.kind())) {
-            runner.remember(attempt, keys.memoryOf(target, from), null, from);
+            runner.memory().remember(attempt, keys.memoryOf(target, from), null, from);
         }
     }
 
@@ -122,7 +122,10 @@ public final class SecretGenerator<S, T> {
         }
     }
 
-    /** Refuses new values in place of a Secret that a workload uses with its claims, unless the plan still names or deletes that one. */
+    /**
+     * Warns of new values in place of a Secret that a workload uses with its claims, unless the plan still names or deletes that one.
+     * They are refused for a retained Secret, whose author has stated that it belongs with the data.
+     */
     private void checkRename(
             ReconcileAttempt attempt,
             ObjectRef secret,
@@ -149,16 +152,22 @@ public final class SecretGenerator<S, T> {
                         .map(key -> new ObjectRef(SECRETS, key))
                         .filter(used -> dropped.contains(keys.memoryOf(used, from)))
                         .findFirst();
-        if (former.isPresent()
-                && find(attempt, secret)
+        if (former.isEmpty()
+                || !find(attempt, secret)
                         .map(live -> volumes.isNewTo(workload, secret, live))
                         .orElse(true)) {
+            return;
+        }
+        String doubt = "the volumes of " + workload.key().name() + " may need the values of " + former.get();
+        if (plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
             throw new StepRefusedException(
                     lapses(from) ? StepRefusedException.DELETING : StepRefusedException.SECRET_LOST,
-                    "the volumes of " + workload.key().name() + " may need the values of " + former.get()
-                            + ": copy them into " + secret + ", go back to the former name, or remove the annotation "
+                    doubt + ": copy them into " + secret + ", go back to the former name, or remove the annotation "
                             + Remembered.annotation(keys.memoryOf(former.get(), from))
                             + " from this resource to accept new values");
+        }
+        if (!lapses(from)) {
+            EarlierVolumes.warn(attempt, secret, doubt);
         }
     }
 
@@ -281,6 +290,9 @@ public final class SecretGenerator<S, T> {
                         "the resource is being deleted, so only its cleanup can generate a Secret");
             }
             check(live, known);
+            if (lapses(from) && missing(live).isEmpty() && !isOurs(live)) {
+                return false; // a cleanup may have let go of the user's Secret, and wait until it is no longer observed
+            }
             boolean rotates = live.isEmpty() && attempt.hasWritten(target);
             if (!rotates && !missing(live).isEmpty() && isWatched(template)) {
                 attempt.noteGenerated();
@@ -341,7 +353,7 @@ public final class SecretGenerator<S, T> {
                     && !live.isEmpty()
                     && (foreign.isPresent()
                             || (!isOurs(live)
-                                    && ourEntries(live).isEmpty()
+                                    && keys.ourEntries(live).isEmpty()
                                     && Owners.references(live).isEmpty()))) {
                 throw new StepRefusedException(
                         StepRefusedException.NOT_OWNED,
@@ -452,20 +464,8 @@ public final class SecretGenerator<S, T> {
             return runner.remember(attempt, memory, UnownedSecrets.format(uids), from);
         }
 
-        /** Tells whether the operator has made the Secret, perhaps before a restore. */
         private boolean isOurs(JsonObject live) {
-            return Owners.include(live, uid)
-                    || !SecretDocument.generatedKeys(live).isEmpty()
-                    || ourEntries(live).stream()
-                            .anyMatch(entry -> secret.keys().stream()
-                                    .allMatch(
-                                            key -> Json.at(ManagedFields.fields(entry), "f:data", "f:" + key) != null));
-        }
-
-        private List<JsonObject> ourEntries(JsonObject live) {
-            return ManagedFields.entries(live).stream()
-                    .filter(entry -> writer.managers().ours(Json.text(entry, "manager")))
-                    .toList();
+            return keys.isOurs(live, secret.keys(), uid);
         }
 
         private boolean hasOwnerOfOurKinds(JsonObject live) {

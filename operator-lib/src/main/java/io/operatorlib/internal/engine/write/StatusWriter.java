@@ -152,6 +152,11 @@ public final class StatusWriter<S, T> {
         }
     }
 
+    /** Lets a status be written again of which the API server has dropped fields. */
+    public void forgetDroppedFields() {
+        writer.noOpWrites().forget(NoOpWriteCache.Part.STATUS);
+    }
+
     /** Takes over what a replaced program has written to the resource, and tells whether there was something. */
     private boolean adoptFields(ReconcileAttempt attempt, JsonObject observed) {
         if (AdoptedFields.ofResource(observed, writer.replaced()).isEmpty()) {

@@ -55,6 +55,7 @@ public final class StepRunner<S, T> {
     private final VerifiedApplies verified;
     private final StepTargets targets;
     private final Memory memory;
+    private final PlanWarnings warnings;
     private final SecretGenerator<S, T> secrets;
     private final WorkloadApplier<S, T> workloads;
 
@@ -76,6 +77,7 @@ public final class StepRunner<S, T> {
         Predicate<ResourceKey> exists =
                 key -> caches.of(primary).get(key).isPresent() || mayExist(writer.client(), primary, key);
         this.applier = new Applier(writer, new Owners(primary, writer.managers(), writer.applier(), exists));
+        this.warnings = new PlanWarnings(primary);
         this.targets = new StepTargets(controller, caches);
         this.patcher = new Patcher(this, writer, codec);
         this.memory = new Memory(controller.kind(), writer);
@@ -85,6 +87,10 @@ public final class StepRunner<S, T> {
 
     public Caches caches() {
         return caches;
+    }
+
+    public PlanWarnings warnings() {
+        return warnings;
     }
 
     public Memory memory() {
@@ -130,10 +136,10 @@ public final class StepRunner<S, T> {
             return patcher.patch(attempt, patch.target(), patch.patch(), true, from);
         }
         if (step instanceof Step.Delete delete) {
-            return delete(attempt, delete, DeletionPropagation.BACKGROUND, from);
+            return delete(attempt, delete, DeletionPropagation.BACKGROUND, plan, from);
         }
         if (step instanceof Step.DeleteWithPropagation delete) {
-            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation(), from);
+            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation(), plan, from);
         }
         ExternalAction action = DeprecatedTypes.actionOf((Step.Perform) step);
         if (action instanceof DryRunCreation tried) {
@@ -309,7 +315,11 @@ public final class StepRunner<S, T> {
     }
 
     private boolean delete(
-            ReconcileAttempt attempt, Step.Delete step, DeletionPropagation propagation, Snapshot<S, T> from) {
+            ReconcileAttempt attempt,
+            Step.Delete step,
+            DeletionPropagation propagation,
+            List<Step> plan,
+            Snapshot<S, T> from) {
         Optional<ObjectRef> known = targets.target(step.target());
         if (known.isEmpty()) {
             return false;
@@ -323,6 +333,10 @@ public final class StepRunner<S, T> {
                 && cached.get().uid().equals(uid)
                 && goingAsSoon(cached.get().json(), step)) {
             return false;
+        }
+        var supplied = new SuppliedSecrets(this, writer);
+        if (supplied.include(attempt, target, uid, from)) {
+            return supplied.spare(attempt, target, plan, from);
         }
         secrets.retire(attempt, target, from);
         var options = DeleteOptions.DEFAULT

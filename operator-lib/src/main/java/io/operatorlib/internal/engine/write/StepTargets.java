@@ -189,6 +189,11 @@ public final class StepTargets {
                 + target.key().name();
     }
 
+    /** The kind of the object that a step concerns. */
+    public Optional<KindRef> kindOf(Step step) {
+        return object(step).flatMap(this::kind).or(() -> observed(step).flatMap(this::kind));
+    }
+
     public Optional<KindRef> kind(KubernetesObject object) {
         return Optional.ofNullable(declared.get(object.getClass())).or(() -> ObjectCodec.kindOf(object));
     }

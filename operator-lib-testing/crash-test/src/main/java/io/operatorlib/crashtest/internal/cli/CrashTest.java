@@ -99,7 +99,7 @@ public final class CrashTest {
 
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
         try {
-            FormerBehavior.areSelected(System.getenv()); // a typo ends the test before its first run
+            FormerBehavior.select(System.getenv()); // a typo ends the test before its first run
         } catch (IllegalArgumentException e) {
             return fail(String.valueOf(e.getMessage()));
         }

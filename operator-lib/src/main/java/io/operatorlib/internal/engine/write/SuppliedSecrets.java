@@ -1,0 +1,63 @@
+package io.operatorlib.internal.engine.write;
+
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.observe.UnownedSecrets;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The Secrets that users have supplied for {@code generate} steps. A reconciler sees them among its owned objects, and cannot tell
+ * them from those that it has generated.
+ *
+ * <p><b>Guarantees.</b> A step deletes none of them while the observation shows it as owned.
+ */
+record SuppliedSecrets(StepRunner<?, ?> runner, Writer writer) {
+    /** Tells whether an observed object is such a Secret. */
+    boolean include(ReconcileAttempt attempt, ObjectRef target, String uid, Snapshot<?, ?> from) {
+        if (!UnownedSecrets.isSecret(target.kind())) {
+            return false;
+        }
+        String shown =
+                from.seen().remembered(UnownedSecrets.memoryOf(from.key())).orElse("");
+        if (!uid.equals(UnownedSecrets.parse(shown).get(target.key()))) {
+            return false;
+        }
+        ProtectedKeys keys = runner.secrets().keys();
+        return writer.find(target, uid) // a cache lacks some managed fields
+                .filter(live -> !keys.isOurs(
+                        live,
+                        keys.remembered(attempt, target, from),
+                        from.meta().uid()))
+                .isPresent();
+    }
+
+    /**
+     * Takes the place of a deletion. If the resource no longer needs the Secret, that leaves its observation, because the reconciler
+     * may wait until it is gone.
+     *
+     * @return whether that changed something
+     */
+    boolean spare(ReconcileAttempt attempt, ObjectRef target, List<Step> plan, Snapshot<?, ?> from) {
+        String problem = "a user has supplied it, so the operator neither deletes nor rotates it";
+        runner.warnings().warnOnce(problem, target.toString());
+        attempt.warn(
+                StepRefusedException.SECRET_PROTECTED, target + " stays: " + problem + ". Change or delete it by hand");
+        if (!from.meta().deleting()
+                && !SecretGenerator.plannedFor(target.key(), plan, from.meta()).isEmpty()) {
+            return false;
+        }
+        String memory = UnownedSecrets.memoryOf(from.key());
+        Map<ResourceKey, String> shown =
+                UnownedSecrets.parse(runner.remembered(attempt, memory, from).orElse(""));
+        shown.remove(target.key());
+        boolean changed =
+                runner.memory().remember(attempt, memory, shown.isEmpty() ? null : UnownedSecrets.format(shown), from);
+        runner.secrets().retire(attempt, target, from);
+        return changed;
+    }
+}

@@ -6,15 +6,16 @@ import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts objects of one kind between its versions.
  *
  * <p><b>Flow.</b> spoke → hub → spoke. Each step runs the user's function and checks whether the result converts back
- * to the original. If it does not, the original is preserved in an annotation. If an object has preserved data,
- * {@link Merge} applies the later changes to that data.
+ * to the original. If it does not, the original is preserved in an annotation, a large one as a {@link PartialBody}. If an
+ * object has preserved data, {@link Merge} applies the later changes to that data.
  *
- * <p><b>Guarantees.</b> A round trip through another version without a change returns the original object. In the
+ * <p><b>Guarantees.</b> A round trip through another version without a change returns the original body. In the
  * metadata, only the annotation with the preserved data changes. The result depends only on the object.
  *
  * <p><b>Limits.</b> Preserved data survives only if clients keep the annotation, as patches and read-modify-write do. A
@@ -59,7 +60,7 @@ final class Converter {
             state = toHub(source.get(), state);
         }
         if (target.isPresent()) {
-            state = fromHub(target.get(), state);
+            state = fromHub(target.get(), state, Json.object(object, "metadata"));
         }
         return object(object, apiVersion, state);
     }
@@ -99,14 +100,16 @@ final class Converter {
         JsonObject plain = spoke.toHub().apply(written.body());
         PreservedData others = written.preserved().without(hub.version());
         JsonObject base = written.preserved().bodies().get(hub.version());
+        ListPatches lists = written.preserved().lists(hub.version());
         JsonObject whole = plain;
         if (base != null) {
             try {
                 JsonObject shown = shown(spoke, base, others);
                 if (Json.equal(shown, written.body())) {
-                    return new State(base, others);
+                    return new State(lists.restore(hubSchema, base), others);
                 }
-                whole = Merge.objects(hubSchema, base, spoke.toHub().apply(shown), plain);
+                whole = lists.restore(
+                        hubSchema, Merge.objects(hubSchema, base, spoke.toHub().apply(shown), plain));
             } catch (ConversionException e) {
                 whole = plain; // the preserved data does not convert: another client wrote the annotation
             }
@@ -119,7 +122,7 @@ final class Converter {
             Spoke spoke, JsonObject whole, JsonObject written, PreservedData others) {
         return convertsBack(spoke, whole, written)
                 ? others.without(spoke.version())
-                : others.with(spoke.version(), written);
+                : others.with(spoke.version(), PartialBody.reduce(spoke.schema(), written, spoke::roundTrip));
     }
 
     private static boolean convertsBack(Spoke spoke, JsonObject whole, JsonObject written) {
@@ -130,12 +133,29 @@ final class Converter {
         }
     }
 
-    private State fromHub(Spoke spoke, State whole) {
+    private State fromHub(Spoke spoke, State stored, JsonObject metadata) {
+        // a hub object has a preserved body of the hub only from a copied annotation, and that body is outdated
+        var whole = new State(stored.body(), stored.preserved().without(hub.version()));
         JsonObject shown = shown(spoke, whole.body(), whole.preserved());
         PreservedData others = whole.preserved().without(spoke.version());
-        return roundTrips(spoke, whole, shown, others)
-                ? new State(shown, others)
-                : new State(shown, whole.preserved().with(hub.version(), whole.body()));
+        return new State(shown, roundTrips(spoke, whole, shown, others) ? others : preserveHub(spoke, whole, metadata));
+    }
+
+    /**
+     * Release 0.2.0 cannot read {@link ListPatches}. So they are used only where it would refuse the object, and only for the
+     * hub's body, which the API server sends to clients and does not store.
+     */
+    private PreservedData preserveHub(Spoke spoke, State whole, JsonObject metadata) {
+        PreservedData others = whole.preserved();
+        UnaryOperator<JsonObject> roundTrip = body -> spoke.toHub().apply(shown(spoke, body, others));
+        PreservedData all = others.with(hub.version(), PartialBody.reduce(hubSchema, whole.body(), roundTrip));
+        if (all.fits(metadata, annotation)) {
+            return all;
+        }
+        JsonObject rest = whole.body().deepCopy();
+        ListPatches lists = ListPatches.extract(hubSchema, rest, roundTrip.apply(whole.body()));
+        return others.with(hub.version(), PartialBody.reduce(hubSchema, rest, roundTrip))
+                .withLists(hub.version(), lists);
     }
 
     private static boolean roundTrips(Spoke spoke, State whole, JsonObject shown, PreservedData others) {
@@ -156,11 +176,8 @@ final class Converter {
             return plain;
         }
         try {
-            return Merge.objects(
-                    spoke.schema(),
-                    lastWritten,
-                    spoke.fromHub().apply(spoke.toHub().apply(lastWritten)),
-                    plain);
+            JsonObject merged = Merge.objects(spoke.schema(), lastWritten, spoke.roundTrip(lastWritten), plain);
+            return preserved.lists(spoke.version()).restore(spoke.schema(), merged); // of a release with this hub
         } catch (ConversionException e) {
             return plain; // the preserved data does not convert: another client wrote the annotation
         }

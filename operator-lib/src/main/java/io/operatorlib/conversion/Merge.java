@@ -123,7 +123,7 @@ final class Merge {
     }
 
     /** A list's entries by their keys, in their order; null if a key is missing or duplicate. */
-    private static @Nullable Map<String, JsonObject> byKey(List<String> keys, JsonArray list) {
+    static @Nullable Map<String, JsonObject> byKey(List<String> keys, JsonArray list) {
         var entries = new LinkedHashMap<String, JsonObject>();
         for (JsonElement entry : list) {
             if (!(entry instanceof JsonObject object)) {

@@ -132,6 +132,29 @@ class ConversionTest {
     }
 
     @Test
+    void aCopiedAnnotationDoesNotBringBackARemovedField() {
+        var exported = converted(website("v2", ", spec: {theme: dark}"), "v1");
+        var hub = website("v2", ", spec: {}");
+        hub.add("metadata", exported.get("metadata"));
+        for (String version : new String[] {"v0", "v1"}) {
+            assertThat(converted(converted(hub, version), "v2")).isEqualTo(unkept(hub));
+        }
+    }
+
+    @Test
+    void ofALargeObjectOnlyWhatDoesNotConvertBackIsKept() {
+        String text = "x".repeat(140_000);
+        var hub = website(
+                "v2",
+                ", spec: {replicas: 2, theme: dark, pages: [{name: a, text: '" + text + "', style: bold}, {name: b}]}");
+        Json.object(hub, "metadata").add("annotations", Json.parse("{applied: '" + text + "'}"));
+        var old = converted(hub, "v1");
+        assertThat(Json.parse(Json.text(old, "metadata", "annotations", KEPT)))
+                .isEqualTo(Json.parse("{v2: {spec: {theme: dark, pages: [{name: a, style: bold}]}}}"));
+        assertThat(converted(old, "v2")).isEqualTo(hub);
+    }
+
+    @Test
     void moreThanAnnotationsMayHoldIsRefused() {
         var old = website("v1", ", spec: {motto: \"" + "x".repeat(300_000) + "\"}");
         assertThatThrownBy(() -> converted(old, "v2")).hasMessageContaining("metadata.annotations");

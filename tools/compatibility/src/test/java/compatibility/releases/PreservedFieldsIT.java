@@ -1,0 +1,38 @@
+package compatibility.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import compatibility.conversion.BoardHistory;
+import compatibility.conversion.Boards;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BinaryOperator;
+import org.junit.jupiter.api.Test;
+import testsupport.Checkout;
+import testsupport.Releases;
+
+/** Today's conversion and that of 0.2.0 read each other's annotations, as after an upgrade and after a rollback. */
+class PreservedFieldsIT {
+    @Test
+    @SuppressWarnings("unchecked") // Boards is one
+    void clientsSeeTheSameWhicheverReleaseAnswersEachRequest() throws Exception {
+        List<Path> jars = Jars.files(Releases.named("0.2.0").checkout().resolve("etcd-operator/target/lib"), 1);
+        Path program = Checkout.file("tools/compatibility/target/test-classes");
+        try (URLClassLoader loader = Jars.open(Jars.concat(List.of(program), jars))) {
+            var released = (BinaryOperator<String>)
+                    loader.loadClass(Boards.class.getName()).getConstructor().newInstance();
+            var today = new Boards();
+            for (long seed = 0; seed < Long.getLong("operatorlib.boards", 60); seed++) {
+                var random = new Random(seed);
+                BinaryOperator<String> either =
+                        (object, version) -> (random.nextBoolean() ? today : released).apply(object, version);
+
+                assertThat(new BoardHistory(seed, 1000, true).play(either, 0))
+                        .as("seed %d", seed)
+                        .containsExactlyElementsOf(new BoardHistory(seed, 1000, true).play(released, 0));
+            }
+        }
+    }
+}

@@ -82,7 +82,8 @@ public final class JacksonCheck {
         new JacksonCheck(JacksonCheck::warnOnce, true).visit(type);
     }
 
-    static void warnOnce(String problem) {
+    /** Logs that an annotation does not have its full effect, once for each text. */
+    public static void warnOnce(String problem) {
         if (WARNED.add(problem)) {
             LOG.warn("an annotation is ignored problem=\"{}\"", problem);
         }

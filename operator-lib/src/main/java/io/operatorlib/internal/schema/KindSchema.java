@@ -52,6 +52,7 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
         SchemaRule.add(tree, rules);
         if (forServer) {
             QuantitySchemas.allowDecimals(tree);
+            OtherNameRules.add(Json.object(properties, "spec"));
         }
         return tree;
     }

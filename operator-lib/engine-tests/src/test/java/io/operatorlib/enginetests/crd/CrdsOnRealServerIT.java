@@ -63,6 +63,11 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    void aSecondNameBypassesNoTransitionRule() throws Exception {
+        SecondNamesTest.check(server.api(), scheduler);
+    }
+
+    @Test
     void everyJavaTypeIsStoredAsItWasWritten() throws Exception {
         JavaTypesOnServerTest.check(server.api(), scheduler);
     }

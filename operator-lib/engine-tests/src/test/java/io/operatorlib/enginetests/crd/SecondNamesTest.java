@@ -1,0 +1,117 @@
+package io.operatorlib.enginetests.crd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.gson.JsonObject;
+import io.operatorlib.Kind;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdCompatibility;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.crd.Default;
+import io.operatorlib.crd.ListMapKeys;
+import io.operatorlib.crd.MaxItems;
+import io.operatorlib.crd.MaxLength;
+import io.operatorlib.crd.Rule;
+import io.operatorlib.enginetests.engine.World;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.apiserver.Caller;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A transition rule also holds in an edit that moves its field to another of its names. */
+class SecondNamesTest {
+    private static final String FIXED = "self == oldSelf";
+
+    record Disk(
+            String name,
+
+            @JsonProperty("disk-type") @Rule(FIXED) @MaxLength(63)
+            String diskType) {}
+
+    record Owner(@Rule(FIXED) String namespace, @Nullable String note) {}
+
+    record Spec(
+            @JsonProperty("db_name") @JsonAlias("database") @Rule(FIXED) @Nullable
+            String dbName,
+
+            @JsonProperty("shard_count") @Rule(FIXED) @Default("1")
+            int shardCount,
+
+            @JsonProperty("owned_by") @Nullable Owner ownedBy,
+            @JsonProperty("made_by") @Rule(FIXED) @Nullable Owner madeBy,
+            @JsonProperty("zone_names") @Rule(FIXED) List<String> zoneNames,
+
+            @JsonAlias("volumes") @ListMapKeys("name") @MaxItems(100)
+            List<Disk> disks,
+
+            @MaxItems(100) Map<String, Disk> spares,
+            @ListMapKeys("name") List<Disk> unbounded) {}
+
+    private static final Kind<Spec, Void> KIND =
+            Kind.of("names.operatorlib.io", "v1", "Database", Spec.class, Void.class);
+
+    /** A spec, and a patch with a place for a value. Then the value that is accepted, and one that is refused. */
+    private static final String EDITS = """
+            db_name: a | db_name: null, dbName: %s | a | b
+            dbName: a | db_name: %s | a | b
+            database: a | dbName: %s | a | b
+            db_name: a, dbName: b | %s: null | dbName | db_name
+            shard_count: 1 | shardCount: %s | 1 | 2
+            shardCount: 2 | shardCount: %s | 2 | null
+            ownedBy: {namespace: a} | ownedBy: null, owned_by: {namespace: %s, note: new} | a | b
+            madeBy: {namespace: a, note: a} | made_by: {namespace: a, note: %s} | a | b
+            zone_names: [a] | zone_names: null, zoneNames: [%s] | a | b
+            disks: [{name: d, disk-type: a}] | disks: [{name: d, diskType: %s}] | a | b
+            volumes: [{name: d, diskType: a}] | disks: [{name: d, diskType: %s}] | a | b
+            spares: {s: {name: d, diskType: a}} | spares: {s: {disk-type: %s}} | a | b
+            """;
+
+    @Test
+    void aFixedValueCanChangeItsNameButNothingElse() throws Exception {
+        try (var world = new World()) {
+            check(world.server.as(Caller.ADMIN), world.sim.scheduler());
+        }
+    }
+
+    @Test
+    void aCrdWithoutTheseRulesIsCompatible() {
+        String json = Crd.hub(KIND).json();
+        JsonObject former = Json.parse(json);
+        JsonObject version = Json.objects(former, "spec", "versions").get(0);
+        JsonObject spec = Json.object(version, "schema", "openAPIV3Schema", "properties", "spec");
+        assertThat(spec.remove("x-kubernetes-validations")).isNotNull();
+
+        assertThat(CrdCompatibility.between(former.toString(), Crd.hub(KIND)).compatible())
+                .isTrue();
+    }
+
+    static void check(KubeApi api, Scheduler scheduler) throws InterruptedException {
+        new CrdRegistrar(api, scheduler, "test", CrdPolicy.APPLY).register(Crd.hub(KIND));
+        var client = new KubeClient(api);
+        KindRef kind = KindRef.of(KIND);
+        for (String line : EDITS.lines().toList()) {
+            String[] edit = line.split(" \\| ", -1);
+            String object = "{apiVersion: '%s', kind: Database, metadata: {generateName: a}, spec: {%s}}"
+                    .formatted(KIND.apiVersion(), edit[0]);
+            var key = Json.key(client.create(kind, "default", Json.parse(object), "user"));
+            String patch = "{spec: {" + edit[1] + "}}";
+
+            assertThatThrownBy(
+                            () -> client.mergePatch(kind, key, Json.parse(patch.formatted(edit[3])), "user"),
+                            "%s",
+                            line)
+                    .hasMessageContaining("cannot change in an edit that replaces");
+            client.mergePatch(kind, key, Json.parse(patch.formatted(edit[2])), "user");
+        }
+    }
+}

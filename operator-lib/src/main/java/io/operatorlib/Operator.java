@@ -375,7 +375,15 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(name(), parts.controllers(), asInstalled().engineSettingsInPod(), environment).run(atMost);
+        var conversions = parts.conversion().map(ConversionServer::conversions).orElse(List.of());
+        return new DryRun(
+                        name(),
+                        parts.controllers(),
+                        parts.crds(),
+                        conversions,
+                        asInstalled().engineSettingsInPod(),
+                        environment)
+                .run(atMost);
     }
 
     /**

@@ -72,6 +72,9 @@ public final class CrdFollower {
      * @hidden
      */
     public interface Listener {
+        /** Receives the installed CRD in JSON whenever it has been read, before anything follows from it. */
+        default void read(String installed) {}
+
         /**
          * The CRD lacks something that it had before. No client should write objects of its kind.
          *
@@ -124,6 +127,7 @@ public final class CrdFollower {
                 if (live.isEmpty()) {
                     known = absent(crd, source, known);
                 } else {
+                    listener.read(live.get().json().toString());
                     // the operator goes on writing the names with which it has started, whatever replaces that CRD
                     LiveCrd named = first.orElse(live.get());
                     first = Optional.of(named);

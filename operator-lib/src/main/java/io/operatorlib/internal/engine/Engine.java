@@ -6,6 +6,8 @@ import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -141,6 +143,11 @@ public final class Engine implements RunningOperator {
                 sources.start(kind.plural(), source, key -> trigger(kind, key));
             }
         }
+    }
+
+    /** Holds back the resources that an operator with these CRDs would, without registering the CRDs. */
+    public void guardSpecs(List<Crd> crds, List<Conversion<?, ?>> conversions) {
+        context.crds.addGuards(context.unfenced, crds, conversions);
     }
 
     /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */

@@ -1,10 +1,14 @@
 package io.operatorlib.internal.engine;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdFollower;
 import io.operatorlib.internal.cache.Informer;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -53,23 +57,38 @@ final class FollowedCrds {
         this.caches = caches;
     }
 
-    /** Starts to follow the registered CRDs, each in a thread of its own. */
-    synchronized void start(KubeApi api, CrdRegistration registration) {
-        for (Crd crd : registration.crds()) {
+    /** Creates the guards of the CRDs that have a revision. */
+    void addGuards(KubeApi api, List<Crd> crds, List<Conversion<?, ?>> conversions) {
+        for (Crd crd : crds) {
             JsonObject own = Json.parse(crd.json());
             if (SchemaRevision.of(own) != SchemaRevision.NONE) {
-                crd.versions()
-                        .forEach(version -> guards.put(
-                                KindRef.of(version.kind()),
-                                new SpecGuard(
-                                        new KubeClient(api), own, version.kind().version())));
+                Conversion<?, ?> conversion = conversions.stream()
+                        .filter(each -> listVersions(crd).contains(KindRef.of(each.hub())))
+                        .findFirst()
+                        .orElse(null);
+                for (KindRef kind : listVersions(crd)) {
+                    guards.put(kind, new SpecGuard(new KubeClient(api), own, kind.version(), conversion));
+                }
             }
+        }
+    }
+
+    private static List<KindRef> listVersions(Crd crd) {
+        return crd.versions().stream()
+                .map(version -> KindRef.of(version.kind()))
+                .toList();
+    }
+
+    /** Starts to follow the registered CRDs, each in a thread of its own. */
+    synchronized void start(KubeApi api, CrdRegistration registration) {
+        addGuards(api, registration.crds(), registration.scope().conversions());
+        for (Crd crd : registration.crds()) {
             var follower = new CrdFollower(
                     api,
                     scheduler,
                     registration.fieldManager(),
                     registration.policy(),
-                    listener(KindRef.of(crd.kind())));
+                    listener(KindRef.of(crd.kind()), listVersions(crd)));
             tasks.add(scheduler.fork("crd-" + crd.kind().plural(), () -> {
                 try {
                     follower.follow(
@@ -82,8 +101,16 @@ final class FollowedCrds {
         }
     }
 
-    private CrdFollower.Listener listener(KindRef kind) {
+    private CrdFollower.Listener listener(KindRef kind, List<KindRef> versions) {
         return new CrdFollower.Listener() {
+            @Override
+            public void read(String installed) {
+                if (guards.containsKey(kind)) {
+                    JsonObject crd = Json.parse(installed);
+                    versions.forEach(version -> guard(version).orElseThrow().observe(crd));
+                }
+            }
+
             @Override
             public void incomplete(String problem) {
                 states.put(kind, new State(false, problem));
@@ -96,16 +123,29 @@ final class FollowedCrds {
 
             @Override
             public void complete() throws InterruptedException {
-                for (Caches.KindCache cache : caches.holding(kind)) {
-                    for (Informer informer : cache.informers()) {
-                        // after a change of the CRD the API server sends the same version of an object with other
-                        // fields
-                        informer.awaitRelisted(informer.relist(), LISTED);
+                for (KindRef version : versions) {
+                    if (relist(version)) {
+                        guard(version).ifPresent(guard -> guard.recordLosses(key -> findCached(version, key)));
                     }
                 }
                 states.remove(kind);
             }
         };
+    }
+
+    /** After a change of the CRD the API server sends the same version of an object with other fields. */
+    private boolean relist(KindRef kind) throws InterruptedException {
+        boolean listed = true;
+        for (Caches.KindCache cache : caches.holding(kind)) {
+            for (Informer informer : cache.informers()) {
+                listed &= informer.awaitRelisted(informer.relist(), LISTED);
+            }
+        }
+        return listed;
+    }
+
+    private Optional<JsonObject> findCached(KindRef kind, ResourceKey key) {
+        return caches.of(kind).get(key).map(StoredObject::json);
     }
 
     synchronized void stop() {

@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Snapshot;

@@ -2,6 +2,8 @@ package io.operatorlib.internal.engine.dryrun;
 
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.CrdRegistration;
@@ -28,7 +30,12 @@ public final class DryRun {
     private final Engine engine;
 
     public DryRun(
-            String name, List<Controller<?, ?>> controllers, EngineSettings settings, OperatorEnvironment environment) {
+            String name,
+            List<Controller<?, ?>> controllers,
+            List<Crd> crds,
+            List<Conversion<?, ?>> conversions,
+            EngineSettings settings,
+            OperatorEnvironment environment) {
         this.api = new DryRunKubeApi(environment.kubeApi());
         List<Controller<?, ?>> recording = new ArrayList<>();
         for (Controller<?, ?> controller : controllers) {
@@ -43,6 +50,7 @@ public final class DryRun {
                 settings,
                 new CrdRegistration(List.of(), name, CrdPolicy.CHECK, crd -> crd),
                 OperatorEnvironment.of(api, environment.scheduler()).meterRegistry(environment.meterRegistry()));
+        engine.guardSpecs(crds, conversions);
     }
 
     private <S, T> Controller<S, T> recording(Controller<S, T> controller) {

@@ -54,7 +54,6 @@
     <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jimfs.version>1.3.1</jimfs.version>
-    <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
     <kotlin.version>2.4.21</kotlin.version>
     <!-- that of OkHttp's kotlin-stdlib -->
@@ -69,7 +68,6 @@
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>
     <re2j.version>1.8</re2j.version>
-    <simpleclient.version>0.16.0</simpleclient.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
 
@@ -141,11 +139,6 @@
         <groupId>io.operatorlib</groupId>
         <artifactId>test-support</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>simpleclient</artifactId>
-        <version>${simpleclient.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
@@ -678,7 +671,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jmh_generated/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:SameNameButDifferent:OFF -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:SameNameButDifferent:OFF -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
                 </compilerArgs>
               </configuration>
             </plugin>

@@ -46,17 +46,10 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- the pitfalls of client-java's own controllers are shown beside our classes -->
+    <!-- for the tests of io.operatorlib.extended -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-extended</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <!-- optional in client-java-extended, whose controllers do not run without it -->
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>simpleclient</artifactId>
       <scope>test</scope>
     </dependency>
 

@@ -21,8 +21,8 @@ final class OperatorProcess implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Jars of the measurements themselves, and of the API server's double. */
-    private static final Pattern TOOLS = Pattern.compile(
-            "operator-lib-testing|/dev/cel/|/antlr4|/re2j/|threeten|/jmh|jopt-simple|commons-math3|junit|test-support");
+    private static final Pattern TOOLS =
+            Pattern.compile("operator-lib-testing|/dev/cel/|/antlr4|/re2j/|threeten|junit|test-support");
 
     private static final Pattern UNUSED =
             Pattern.compile("client-java-extended|client-java-proto|client-java-api-fluent");

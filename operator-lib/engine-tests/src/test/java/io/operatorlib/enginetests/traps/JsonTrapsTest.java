@@ -2,9 +2,7 @@ package io.operatorlib.enginetests.traps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -32,11 +30,9 @@ class JsonTrapsTest {
             String pod = "{\"metadata\":{\"name\":\"p\"},\"spec\":{\"containers\":[]},\"status\":{}}"
                     .replace("\"" + place + "\":{", "\"" + place + "\":{\"future\":[{\"a\":1}],")
                     .replace(",}", "}");
-            Throwable theirs = catchThrowable(() -> JSON.deserialize(pod, V1Pod.class));
-            var ours = codec.decode(V1Pod.class, Json.parse(pod));
+            var decoded = codec.decode(V1Pod.class, Json.parse(pod));
 
-            assertThat(ours.getMetadata().getName()).isEqualTo("p");
-            SideBySide.tell("T0", place + ": " + theirs, place + ": read");
+            assertThat(decoded.getMetadata().getName()).isEqualTo("p");
         }
     }
 
@@ -85,7 +81,6 @@ class JsonTrapsTest {
             var note = cluster.get(notes + "/n").orElseThrow();
             assertThat(Json.list(note, "metadata", "finalizers")).hasSize(1);
             assertThat(Json.number(0, note, "spec", "more", "future")).isEqualTo(1);
-            SideBySide.tell("T18", "dropped by reading and writing " + roundTrip, "kept");
         }
     }
 
@@ -96,7 +91,6 @@ class JsonTrapsTest {
 
         assertThat(codec.encode(meta)).hasToString("{\"name\":\"x\"}");
         assertThat(codec.encode(container)).hasToString("{\"name\":\"c\"}");
-        SideBySide.tell("T19", JSON.serialize(meta), codec.encode(meta).toString());
         assertThatThrownBy(() -> codec.decode(V1Pod.class, Json.parse("{\"spec\":7}")))
                 .as("a field that does not fit is still an error")
                 .hasMessageContaining("spec");

@@ -3,11 +3,8 @@ package io.operatorlib.enginetests.traps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kubernetes.client.informer.SharedInformerFactory;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1PodList;
 import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.generic.GenericKubernetesApi;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -135,39 +132,28 @@ class StartTrapsIT {
 
     @Test
     void t47_fiveThousandPodsAreFollowedInAHeapOf64Megabytes() throws Exception {
-        String theirs = run(List.of("-Xmx64m", "-XX:+ExitOnOutOfMemoryError"), "theirs");
-        String ours = run(List.of("-Xmx64m", "-XX:+ExitOnOutOfMemoryError"), "ours");
+        String output = run(List.of("-Xmx64m", "-XX:+ExitOnOutOfMemoryError"));
 
-        assertThat(ours).contains("synced " + PODS);
-        SideBySide.tell("T47", theirs, ours);
+        assertThat(output).contains("synced " + PODS);
     }
 
     @Test
     void t48_theTableOfAllModelsIsNotFilledAtTheStart() throws Exception {
         Path classes = folder.resolve("classes");
         String log = "-Xlog:class+load:file=" + classes;
-        String theirs = run(List.of(log), "theirs");
-        long theirClasses = loaded(classes);
-        String ours = run(List.of(log), "ours");
+        run(List.of(log));
 
         assertThat(Files.readString(classes))
                 .contains("io.operatorlib.internal.cache.Informer")
                 .doesNotContain("io.kubernetes.client.util.ModelMapper ")
                 .doesNotContain("io.kubernetes.client.util.Yaml ");
-        SideBySide.tell("T48", theirs + ", " + theirClasses + " classes", ours + ", " + loaded(classes) + " classes");
     }
 
-    private static long loaded(Path classes) throws IOException {
-        try (var lines = Files.lines(classes)) {
-            return lines.filter(line -> line.contains("source:")).count();
-        }
-    }
-
-    private String run(List<String> options, String whose) {
+    private String run(List<String> options) {
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         try (var process = Command.java(Follower.class, options)
-                .with(whose, url)
-                .log(folder.resolve(whose))
+                .with(url)
+                .log(folder.resolve("log"))
                 .start()) {
             if (!process.endsWithin(PATIENCE)) {
                 return "not synced after " + PATIENCE;
@@ -187,15 +173,14 @@ class StartTrapsIT {
         public static void main(String[] args) {
             var scheduler = new RealScheduler();
             var client = new ClientBuilder()
-                    .setBasePath(URI.create(args[1]).toString())
+                    .setBasePath(URI.create(args[0]).toString())
                     .build();
-            int pods = args[0].equals("ours") ? ours(client, scheduler) : theirs(client);
-            var running = java.lang.management.ManagementFactory.getRuntimeMXBean();
-            System.out.println("synced " + pods + " pods " + running.getUptime() + " ms after the JVM's start");
+            int pods = follow(client, scheduler);
+            System.out.println("synced " + pods + " pods");
             Runtime.getRuntime().halt(0);
         }
 
-        private static int ours(io.kubernetes.client.openapi.ApiClient client, RealScheduler scheduler) {
+        private static int follow(io.kubernetes.client.openapi.ApiClient client, RealScheduler scheduler) {
             var informer = new Informer(
                     new KubeClient(new ClientJavaKubeApi(client)),
                     scheduler,
@@ -204,17 +189,6 @@ class StartTrapsIT {
             informer.start();
             TrapServer.comes(informer::synced, PATIENCE);
             return informer.store().size();
-        }
-
-        private static int theirs(io.kubernetes.client.openapi.ApiClient client) {
-            var informer = new SharedInformerFactory(client)
-                    .sharedIndexInformerFor(
-                            new GenericKubernetesApi<>(V1Pod.class, V1PodList.class, "", "v1", "pods", client),
-                            V1Pod.class,
-                            0);
-            informer.run();
-            TrapServer.comes(() -> informer.getIndexer().list().size() == PODS, PATIENCE);
-            return informer.getIndexer().list().size();
         }
     }
 }

@@ -6,7 +6,7 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 
 /** An API that throws, once, the exception that the test has prepared. */
-record Stumbling(KubeApi delegate, Rival.Ours rival) implements KubeApi {
+record Stumbling(KubeApi delegate, Rival rival) implements KubeApi {
     @Override
     public ApiResponse send(ApiRequest request) {
         RuntimeException next = rival.next;

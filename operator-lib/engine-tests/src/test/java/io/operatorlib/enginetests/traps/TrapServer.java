@@ -4,9 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1ConfigMapList;
 import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.generic.GenericKubernetesApi;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.cache.ChangeHandler;
@@ -35,7 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
-/** An API server over plain HTTP for both libraries, in real time, that fails as it is told. */
+/** An API server over plain HTTP, in real time, that fails as it is told. */
 final class TrapServer implements AutoCloseable {
     static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);
 
@@ -60,11 +58,6 @@ final class TrapServer implements AutoCloseable {
                 && request.path().endsWith("/configmaps")
                 && !watching(request)
                 && !"1".equals(request.query().get("limit"));
-    }
-
-    /** Theirs ask neither for pages nor for bookmarks. */
-    static boolean ours(ApiRequest request) {
-        return request.query().containsKey("limit") || request.query().containsKey("allowWatchBookmarks");
     }
 
     final List<ApiRequest> requests = new CopyOnWriteArrayList<>();
@@ -105,11 +98,7 @@ final class TrapServer implements AutoCloseable {
         return new ClientBuilder().setBasePath(url()).build();
     }
 
-    GenericKubernetesApi<V1ConfigMap, V1ConfigMapList> maps() {
-        return new GenericKubernetesApi<>(V1ConfigMap.class, V1ConfigMapList.class, "", "v1", "configmaps", client());
-    }
-
-    /** Our informer of the ConfigMaps in default. */
+    /** An informer of the ConfigMaps in default. */
     Informer informer(ChangeHandler... handlers) {
         return new Informer(
                 new KubeClient(new ClientJavaKubeApi(client())),
@@ -133,27 +122,11 @@ final class TrapServer implements AutoCloseable {
     }
 
     long lists() {
-        return requests.stream()
-                .filter(request -> ours(request) && listing(request))
-                .count();
+        return requests.stream().filter(TrapServer::listing).count();
     }
 
     long watches() {
-        return requests.stream()
-                .filter(request -> ours(request) && watching(request))
-                .count();
-    }
-
-    long theirLists() {
-        return requests.stream()
-                .filter(request -> !ours(request) && listing(request))
-                .count();
-    }
-
-    long theirWatches() {
-        return requests.stream()
-                .filter(request -> !ours(request) && watching(request))
-                .count();
+        return requests.stream().filter(TrapServer::watching).count();
     }
 
     private void serve(HttpExchange exchange) throws IOException, InterruptedException {
@@ -235,7 +208,7 @@ final class TrapServer implements AutoCloseable {
         return comes(condition, LONG);
     }
 
-    /** Lets time pass in which the other libraries' threads do what they do: they have no clock of ours. */
+    /** Lets real time pass, in which other threads work. */
     static void pass(Duration time) {
         try {
             new RealScheduler().sleep(time);

@@ -6,10 +6,12 @@ import static io.operatorlib.benchmarks.etcd.Timing.until;
 import io.operatorlib.KubeApis;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
+import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.internal.CommandLines;
 import io.operatorlib.testing.story.Teller;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +19,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/**
- * Measures how long the operator takes, compared with the same changes by hand, and what it costs while nothing changes. It only
- * prints the results.
- */
+/** Measures how long the operator takes, and what it costs while nothing changes. It only prints the results. */
 public final class Measurements {
 
     /** etcd changes its members only after its peers were connected for five seconds. */
@@ -39,15 +39,19 @@ public final class Measurements {
         CREATE(9),
         REPLACE(9),
         UPGRADE(5),
-        TLS(3),
-        STEADY(10),
-        KILL(50);
+        STEADY(10);
 
         private final int rounds;
 
         Subject(int rounds) {
             this.rounds = rounds;
         }
+    }
+
+    /** How a member ends before its data is lost. */
+    private enum Loss {
+        KILLED,
+        STOPPED
     }
 
     @Command(name = "Measurements")
@@ -64,19 +68,14 @@ public final class Measurements {
 
         @Parameters(index = "3", arity = "0..1", description = "for steady, the number of clusters")
         int rounds;
-
-        @Parameters(index = "4", arity = "0..1")
-        long seed = 1;
     }
 
     private final LocalPrograms programs;
-    private final Path folder;
     private final LocalCluster cluster;
     private final EtcdAdmin admin;
 
-    private Measurements(LocalPrograms programs, Path folder, LocalCluster cluster) {
+    private Measurements(LocalPrograms programs, LocalCluster cluster) {
         this.programs = programs;
-        this.folder = folder;
         this.cluster = cluster;
         this.admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
     }
@@ -87,23 +86,17 @@ public final class Measurements {
                 new LocalPrograms(given.etcds.get(0), given.operator, given.etcds.subList(1, given.etcds.size()));
         int rounds = given.rounds > 0 ? given.rounds : given.subject.rounds;
         Path folder = Files.createTempDirectory("operator-lib-");
-        var options = programs.options(folder);
-        try (var cluster =
-                LocalCluster.start(given.subject == Subject.KILL ? LocalPrograms.withShortBackoff(options) : options)) {
-            var measurements = new Measurements(programs, folder, cluster);
-            // with one replica, the process that reconciles is the one that is measured or killed
+        try (var cluster = LocalCluster.start(programs.options(folder))) {
+            var measurements = new Measurements(programs, cluster);
+            // with one replica, the process that reconciles is the one that is measured
             measurements.admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml"))
                     .replace("replicas: 2", "replicas: 1"));
             until("the operator is ready", measurements.admin::operatorReady);
             switch (given.subject) {
                 case CREATE -> measurements.create(rounds);
                 case REPLACE -> measurements.replace(rounds);
-                case UPGRADE ->
-                    new UpgradeMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand")).run(rounds);
-                case TLS ->
-                    new TlsMeasurement(measurements.admin, programs.etcds(), folder.resolve("by-hand")).run(rounds);
+                case UPGRADE -> new UpgradeMeasurement(measurements.admin, programs.etcds()).run(rounds);
                 case STEADY -> measurements.steady(rounds);
-                case KILL -> new OperatorCrashes(measurements.admin, programs.etcdVersion(), given.seed).run(rounds);
             }
         } finally {
             Folders.delete(folder);
@@ -112,58 +105,46 @@ public final class Measurements {
 
     /** The time until each of three voting members serves a linearizable read. */
     private void create(int rounds) throws Exception {
-        var times = new Times();
+        var times = new ArrayList<Duration>();
         for (int round = 0; round <= rounds; round++) {
-            long begin = System.nanoTime();
-            var three = ManualCluster.create(programs.etcd(), folder.resolve("by-hand"));
-            var byHand = since(begin);
-            three.close();
             String name = "create-" + round;
-            begin = System.nanoTime();
+            long begin = System.nanoTime();
             admin.apply(EtcdAdmin.cluster(name, 3, programs.etcdVersion()));
             until("three pods of " + name, () -> admin.endpoints(name).size() == 3);
-            ManualCluster.awaitReads(admin.endpoints(name));
-            var operator = since(begin);
+            awaitReads(admin.endpoints(name));
+            var time = since(begin);
             remove(name);
-            if (round > 0) { // the first round warms both up
-                times.add(operator, byHand);
+            if (round > 0) { // the first round warms the JVMs up
+                times.add(time);
             }
         }
-        times.print("three voters serve");
+        print(times, "three voters serve");
     }
 
     /** The time from the loss of a member's data until three voting members serve again, for both kinds of loss. */
     private void replace(int rounds) throws Exception {
         admin.apply(EtcdAdmin.cluster("replace", 3, programs.etcdVersion()));
         until("three voters", () -> admin.healthy("replace", 3));
-        var times = new EnumMap<ManualCluster.Loss, Times>(ManualCluster.Loss.class);
+        var times = new EnumMap<Loss, List<Duration>>(Loss.class);
         for (int round = 0; round <= rounds; round++) {
-            for (var loss : ManualCluster.Loss.values()) {
-                Duration operator;
-                Duration byHand;
-                try (var three = ManualCluster.create(programs.etcd(), folder.resolve("by-hand"))) {
-                    long connectedAt = System.nanoTime() + PEERS_CONNECTED.toNanos();
-                    operator = replaceByOperator(loss);
-                    Thread.sleep(Math.max(0, (connectedAt - System.nanoTime()) / 1_000_000));
-                    long begin = System.nanoTime();
-                    three.replaceLost(loss);
-                    byHand = since(begin);
-                }
-                System.out.println("round " + round + ", " + loss + ": operator " + Teller.seconds(operator)
-                        + ", by hand " + Teller.seconds(byHand));
-                if (round > 0) { // the first round warms both up
-                    times.computeIfAbsent(loss, any -> new Times()).add(operator, byHand);
+            for (var loss : Loss.values()) {
+                Thread.sleep(PEERS_CONNECTED.toMillis());
+                Duration time = replaceMember(loss);
+                System.out.println("round " + round + ", " + loss + ": " + Teller.seconds(time));
+                if (round > 0) { // the first round warms the JVMs up
+                    times.computeIfAbsent(loss, any -> new ArrayList<>()).add(time);
                 }
             }
         }
-        times.forEach((loss, taken) -> taken.print(
+        times.forEach((loss, taken) -> print(
+                taken,
                 switch (loss) {
                     case KILLED -> "a member that was killed and lost its data (its pod evicted) is replaced";
                     case STOPPED -> "a member that was stopped and lost its data (its pod deleted) is replaced";
                 }));
     }
 
-    private Duration replaceByOperator(ManualCluster.Loss loss) throws Exception {
+    private Duration replaceMember(Loss loss) throws Exception {
         var lost = admin.members("replace").get(0);
         long begin = System.nanoTime();
         switch (loss) {
@@ -175,7 +156,7 @@ public final class Measurements {
                 () -> admin.healthy("replace", 3)
                         && admin.members("replace").stream()
                                 .noneMatch(member -> member.id().equals(lost.id())));
-        ManualCluster.awaitReads(admin.endpoints("replace"));
+        awaitReads(admin.endpoints("replace"));
         return since(begin);
     }
 
@@ -188,7 +169,7 @@ public final class Measurements {
         }
         Thread.sleep(WARM_UP.toMillis());
         long writes = writes();
-        var process = OperatorCrashes.findOperator().orElseThrow();
+        var process = findOperator().orElseThrow();
         var cpu = process.info().totalCpuDuration().orElse(Duration.ZERO);
         Thread.sleep(STEADY.toMillis());
         var used = process.info().totalCpuDuration().orElse(Duration.ZERO).minus(cpu);
@@ -214,24 +195,34 @@ public final class Measurements {
                 .count();
     }
 
-    /** The times of the operator, and those by hand. */
-    private static final class Times {
-        private final List<Duration> ours = new ArrayList<>();
-        private final List<Duration> hands = new ArrayList<>();
-
-        void add(Duration operator, Duration byHand) {
-            ours.add(operator);
-            hands.add(byHand);
+    private static void awaitReads(List<String> clientUrls) throws Exception {
+        for (String url : clientUrls) {
+            until("a linearizable read at " + url, () -> MemberAccess.reads(url));
         }
+    }
 
-        void print(String what) {
-            System.out.println(what + ": operator " + row(ours) + ", by hand " + row(hands));
-        }
+    private static Optional<ProcessHandle> findOperator() {
+        return ProcessHandle.current()
+                .descendants()
+                .filter(Measurements::isOperator)
+                .findFirst();
+    }
 
-        private static String row(List<Duration> times) {
-            var sorted = times.stream().sorted().toList();
-            return "median " + Teller.seconds(sorted.get(sorted.size() / 2)) + " (" + Teller.seconds(sorted.get(0))
-                    + " to " + Teller.seconds(sorted.get(sorted.size() - 1)) + ", " + sorted.size() + " runs)";
+    private static boolean isOperator(ProcessHandle process) {
+        try {
+            // ProcessHandle reports no arguments of a command line that is longer than 4 KB
+            String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
+            List<String> words = List.of(line.split("\0", -1));
+            return words.get(0).endsWith("/java") && words.contains(LocalPrograms.OPERATOR);
+        } catch (IOException ended) {
+            return false;
         }
+    }
+
+    private static void print(List<Duration> times, String what) {
+        var sorted = times.stream().sorted().toList();
+        System.out.println(what + ": median " + Teller.seconds(sorted.get(sorted.size() / 2)) + " ("
+                + Teller.seconds(sorted.get(0)) + " to " + Teller.seconds(sorted.get(sorted.size() - 1)) + ", "
+                + sorted.size() + " runs)");
     }
 }

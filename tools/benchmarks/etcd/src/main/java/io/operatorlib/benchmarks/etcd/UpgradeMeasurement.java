@@ -1,6 +1,5 @@
 package io.operatorlib.benchmarks.etcd;
 
-import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.Upgrade;
@@ -9,11 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * Upgrades a cluster of three from the oldest to the newest version, by one edit of its spec and by hand, while a client writes.
+ * Upgrades a cluster of three from the oldest to the newest version, by one edit of its spec, while a client writes.
  * The client knows all members, and goes to the next one when one fails.
  */
 final class UpgradeMeasurement {
@@ -22,22 +20,19 @@ final class UpgradeMeasurement {
 
     private final EtcdAdmin admin;
     private final SortedMap<String, Path> etcds;
-    private final Path folder;
 
     /**
      * Creates the measurement.
      *
      * @param etcds the folder of each version, the oldest first
-     * @param folder for the cluster by hand
      */
-    UpgradeMeasurement(EtcdAdmin admin, SortedMap<String, Path> etcds, Path folder) {
+    UpgradeMeasurement(EtcdAdmin admin, SortedMap<String, Path> etcds) {
         if (etcds.size() < 2) {
             throw new IllegalArgumentException("an upgrade needs two or more folders with different versions of etcd,"
                     + " separated by colons, and there is only " + etcds.keySet());
         }
         this.admin = admin;
         this.etcds = etcds;
-        this.folder = folder;
     }
 
     private record Result(Duration time, long acknowledged, long lost, LoadWriter.Gap gap) {
@@ -53,31 +48,15 @@ final class UpgradeMeasurement {
     }
 
     void run(int rounds) throws Exception {
-        var operator = new ArrayList<Result>();
-        var byHand = new ArrayList<Result>();
+        var results = new ArrayList<Result>();
         for (int round = 1; round <= rounds; round++) {
-            byHand.add(byHand());
-            operator.add(byOperator("upgrade-" + round));
-            System.out.println("round " + round + ", by hand:  " + byHand.get(round - 1));
-            System.out.println("round " + round + ", operator: " + operator.get(round - 1));
+            results.add(upgrade("upgrade-" + round));
+            System.out.println("round " + round + ": " + results.get(round - 1));
         }
-        System.out.println(
-                String.join(" → ", etcds.keySet()) + ": operator " + row(operator) + "; by hand " + row(byHand));
+        System.out.println(String.join(" → ", etcds.keySet()) + ": " + row(results));
     }
 
-    private Result byHand() throws Exception {
-        try (var three = ManualCluster.create(Objects.requireNonNull(etcds.get(etcds.firstKey())), folder)) {
-            return measure(ManualCluster.clientUrls(), () -> {
-                for (var next : etcds.entrySet().stream().skip(1).toList()) {
-                    three.upgrade(
-                            next.getValue(),
-                            EtcdRelease.parse(next.getKey()).orElseThrow().minor());
-                }
-            });
-        }
-    }
-
-    private Result byOperator(String name) throws Exception {
+    private Result upgrade(String name) throws Exception {
         var upgrade = new Upgrade(admin, name, List.copyOf(etcds.keySet()));
         admin.apply(EtcdAdmin.cluster(name, 3, etcds.firstKey()));
         Timing.until("three voters of " + name, () -> admin.healthy(name, 3));

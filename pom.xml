@@ -597,6 +597,9 @@
                   <operatorlib.episodes>200</operatorlib.episodes>
                   <operatorlib.mistakes.real>30</operatorlib.mistakes.real>
                   <operatorlib.continuous.whole>true</operatorlib.continuous.whole>
+                  <operatorlib.integrity.all>true</operatorlib.integrity.all>
+                  <!-- the gate upgrades with Helm 4 -->
+                  <operatorlib.upgrade.helm3>true</operatorlib.upgrade.helm3>
                   <operatorlib.recoveries>50</operatorlib.recoveries>
                   <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
                   <operatorlib.postgres.episodes>50</operatorlib.postgres.episodes>

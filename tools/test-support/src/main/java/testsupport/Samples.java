@@ -2,11 +2,12 @@ package testsupport;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * The sizes of samples of seeds, crash points and generated inputs. {@code mvn verify} takes the small size, and the
- * profile {@code large} the large one. Mark each test class that asks with {@link Sampled}.
+ * profile {@code large} the large one. Mark each test class that asks for a size with {@link Sampled}.
  */
 public final class Samples {
     /** Whether the large samples run. */
@@ -35,5 +36,15 @@ public final class Samples {
     /** One of the two sizes, unless the system property sets another. */
     public static int size(String property, int small, int large) {
         return Integer.getInteger(property, size(small, large));
+    }
+
+    /** The seed with which a generator begins. {@code tools/nightly --minutes} sets a new one for each run. */
+    public static long firstSeed(long usual) {
+        return Long.getLong("operatorlib.seeds.first", usual);
+    }
+
+    /** Consecutive seeds, from the {@linkplain #firstSeed first} on. */
+    public static LongStream seeds(long usualFirst, long count) {
+        return LongStream.range(firstSeed(usualFirst), firstSeed(usualFirst) + count);
     }
 }

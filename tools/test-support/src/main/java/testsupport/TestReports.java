@@ -63,11 +63,14 @@ public final class TestReports {
 
     private final Path root;
     private final List<Part> parts;
+    private final List<Path> leftOut;
     private final List<String> problems = new ArrayList<>();
     private final List<Timing> timings = new ArrayList<>();
     private int passed;
 
-    TestReports(Path root, List<Part> parts) {
+    /** @param leftOut the source files of the classes that were not meant to run, from the root */
+    TestReports(Path root, List<Part> parts, List<String> leftOut) {
+        this.leftOut = leftOut.stream().map(root::resolve).toList();
         this.root = root;
         this.parts = parts;
     }
@@ -75,11 +78,14 @@ public final class TestReports {
     /**
      * Prints the slowest classes, the problems and the number of tests, and exits with 1 if there is a problem.
      *
-     * @param arguments the parts that have run
+     * @param arguments a file that lists the sources of the classes that were left out, and then the parts that have run
      */
     public static void main(String[] arguments) {
-        var parts = Stream.of(arguments).map(name -> Part.valueOf(name.toUpperCase(Locale.ROOT)));
-        var reports = new TestReports(Checkout.ROOT, parts.toList());
+        var parts = Stream.of(arguments).skip(1).map(name -> Part.valueOf(name.toUpperCase(Locale.ROOT)));
+        var reports = new TestReports(
+                Checkout.ROOT,
+                parts.toList(),
+                read(Path.of(arguments[0])).lines().toList());
         List<String> problems = reports.check();
         System.out.println("== the slowest classes; their times overlap");
         reports.listSlowest().forEach(System.out::println);
@@ -105,7 +111,9 @@ public final class TestReports {
     List<String> check() {
         MODULE.matcher(read(root.resolve("pom.xml"))).results().forEach(found -> {
             Path module = root.resolve(found.group(1));
-            files(module.resolve("src/test/java")).forEach(source -> checkClass(module, source));
+            files(module.resolve("src/test/java"))
+                    .filter(source -> !leftOut.contains(source))
+                    .forEach(source -> checkClass(module, source));
             files(module.resolve(Deadlines.REPORTS))
                     .forEach(stacks -> problems.add(
                             read(stacks).lines().findFirst().orElse("") + "; see " + root.relativize(stacks)));

@@ -89,9 +89,20 @@ class TestReportsTest {
             source(name, "");
         }
 
-        assertThat(new TestReports(root, List.of(Part.VERIFY)).check()).containsExactly("p.OneTest has not run");
-        assertThat(new TestReports(root, List.of(Part.INTEGRATION)).check())
+        assertThat(new TestReports(root, List.of(Part.VERIFY), List.of()).check())
+                .containsExactly("p.OneTest has not run");
+        assertThat(new TestReports(root, List.of(Part.INTEGRATION), List.of()).check())
                 .containsExactly("p.FrozenTest has not run", "p.TwoIT has not run");
+    }
+
+    @Test
+    void aClassThatWasLeftOutNeedsNoReport() throws IOException {
+        source("OneTest", "");
+        source("TwoTest", "");
+
+        var reports = new TestReports(root, List.of(Part.VERIFY), List.of("a/b/src/test/java/p/OneTest.java"));
+
+        assertThat(reports.check()).containsExactly("p.TwoTest has not run");
     }
 
     @Test
@@ -126,7 +137,7 @@ class TestReportsTest {
                     "a/b/target/failsafe-reports/TEST-p.N" + seconds + "IT.xml",
                     "<testsuite time='" + seconds + ".2'>" + PASSED + "</testsuite>");
         }
-        var reports = new TestReports(root, List.of(Part.INTEGRATION));
+        var reports = new TestReports(root, List.of(Part.INTEGRATION), List.of());
 
         assertThat(reports.check()).isEmpty();
         assertThat(reports.listSlowest())
@@ -136,7 +147,7 @@ class TestReportsTest {
     }
 
     private List<String> problems() {
-        return new TestReports(root, List.of(Part.values())).check();
+        return new TestReports(root, List.of(Part.values()), List.of()).check();
     }
 
     private void source(String name, String text) throws IOException {

@@ -48,7 +48,7 @@ final class PlannerTest {
 
     @Test
     void everyDecisionForSixToEightMembersObeysTheRules() {
-        var random = new Random(20261122);
+        var random = new Random(Samples.firstSeed(20261122));
         for (int i = 0; i < RANDOM_STATES; i++) {
             var members = randomMembers(random, 6 + random.nextInt(3));
             int size = random.nextInt(LARGEST_SIZE + 1);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Samples;
 
 /**
  * Whatever is sent to the webhook over its wire is answered or refused. The system property
@@ -48,7 +49,7 @@ class MalformedReviewsTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             ConversionServer.PATH,
             ConversionReviews.of(List.of(Websites.CONVERSION))::answer);
-    private final Random random = new Random(11);
+    private final Random random = new Random(Samples.firstSeed(11));
     private final Map<Integer, Integer> statuses = new TreeMap<>();
     private int failures;
 

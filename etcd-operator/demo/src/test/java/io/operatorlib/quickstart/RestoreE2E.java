@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Command;
+import testsupport.Samples;
 
 /**
  * The recovery of a cluster of real etcd that has lost its quorum for good: {@code -Doperatorlib.recoveries=50} for more seeds. A
@@ -49,7 +50,7 @@ class RestoreE2E {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("operatorlib.recoveries", 2));
+        return Samples.seeds(1, Long.getLong("operatorlib.recoveries", 2));
     }
 
     @ParameterizedTest(name = "seed {0}")

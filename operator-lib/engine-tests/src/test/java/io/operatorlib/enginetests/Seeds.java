@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import testsupport.Samples;
 
 /**
  * Runs a scenario for many seeds, and says what they came to. {@code -Doperatorlib.seeds.<name>=…} sets how many,
@@ -31,7 +32,7 @@ public final class Seeds {
      */
     public static void run(String name, int usual, List<Long> failedOnce, LongFunction<Run> scenario) {
         Long only = Long.getLong("operatorlib.seed");
-        long first = only == null ? Long.getLong("operatorlib.seeds.first", 1) : only;
+        long first = only == null ? Samples.firstSeed(1) : only;
         long last = only == null ? first + Integer.getInteger("operatorlib.seeds." + name, usual) - 1 : only;
         var seeds = LongStream.rangeClosed(first, last).boxed().collect(Collectors.toCollection(TreeSet::new));
         seeds.addAll(only == null ? failedOnce : List.of());

@@ -71,13 +71,13 @@ class LeaseMachineWalksTest {
     @Test
     void neverDoTwoLead() {
         int all = 0;
-        for (int seed = 0; seed < WALKS; seed++) {
+        for (long seed : Samples.seeds(0, WALKS).toArray()) {
             all += new LeaseMachineWalksTest().walk(seed);
         }
         assertThat(all).as("elections in all walks").isGreaterThan(WALKS);
     }
 
-    private int walk(int seed) {
+    private int walk(long seed) {
         random.setSeed(seed);
         for (int i = 0; i < 3; i++) {
             candidates.add(new Candidate(i));

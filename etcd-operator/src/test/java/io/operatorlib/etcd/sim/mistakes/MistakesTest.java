@@ -41,7 +41,7 @@ import testsupport.Samples;
  *       serving/3/emptydir/sidecar-typo/revert} or {@code no-quorum/1/volumes/flag-value/correct}
  *   <li>{@code operatorlib.mistakes.every}: takes every n-th of them. The default is 1 with a regular expression, and otherwise
  *       a sample
- *   <li>{@code operatorlib.mistakes.first}: the index at which that count begins, 0 by default
+ *   <li>{@code operatorlib.mistakes.first}: the index at which that count begins. By default it follows from the seed
  *   <li>{@code operatorlib.mistakes.seed}: the seed of each simulation, 1 by default
  *   <li>{@code operatorlib.mistakes.quiet}: the seconds without a change after which the user repairs the mistake
  *   <li>{@code operatorlib.mistakes.trace}: {@code true} prints each change of the conditions and the pods
@@ -49,6 +49,7 @@ import testsupport.Samples;
  */
 class MistakesTest {
     private static final String PROPERTY = Case.PROPERTY;
+    private static final long SEED = Long.getLong(PROPERTY + ".seed", 1);
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -79,13 +80,14 @@ class MistakesTest {
         String names = System.getProperty(PROPERTY, "");
         var named = Case.matching(names);
         int every = Integer.getInteger(PROPERTY + ".every", names.isEmpty() ? Samples.size(900, 45) : 1);
-        return IntStream.iterate(Integer.getInteger(PROPERTY + ".first", 0), i -> i < named.size(), i -> i + every)
+        int first = Integer.getInteger(PROPERTY + ".first", Math.floorMod(SEED - 1, every));
+        return IntStream.iterate(first, i -> i < named.size(), i -> i + every)
                 .mapToObj(named::get)
                 .toList();
     }
 
     private List<Finding> play(Case one) {
-        try (var sim = Sim.seeded(Long.getLong(PROPERTY + ".seed", 1))) {
+        try (var sim = Sim.seeded(SEED)) {
             return CaseRun.play(one, new SimulatedTestbed(sim, role, one));
         }
     }

@@ -42,6 +42,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import testsupport.Samples;
 
 /**
  * Carries out {@link Sequence}s as plans of an operator, and compares each result with two others on the same API server.
@@ -387,7 +388,7 @@ final class PlanTrial {
     static List<Long> seeds(int count, long... further) {
         String only = System.getProperty("operatorlib.plans.seeds", "");
         return only.isEmpty()
-                ? LongStream.concat(LongStream.range(0, count), LongStream.of(further))
+                ? LongStream.concat(Samples.seeds(0, count), LongStream.of(further))
                         .distinct()
                         .boxed()
                         .toList()

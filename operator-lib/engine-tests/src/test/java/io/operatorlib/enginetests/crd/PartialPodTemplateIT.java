@@ -22,11 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Samples;
 
 /** The merge of pod templates against that of {@code kubectl patch --local}, with all lists of a pod and their order. */
 final class PartialPodTemplateIT {
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("operatorlib.podTemplates", 12));
+        return Samples.seeds(0, Long.getLong("operatorlib.podTemplates", 12));
     }
 
     @ParameterizedTest(name = "seed {0}")

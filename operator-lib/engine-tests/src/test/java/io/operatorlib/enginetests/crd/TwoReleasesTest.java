@@ -64,7 +64,7 @@ class TwoReleasesTest {
     @Sampled
     void inAnyInterleavingOfFourReplicasOfTwoReleasesTheNewerDefinitionStays() {
         int written = 0;
-        for (long seed = 1; seed <= RACES; seed++) {
+        for (long seed : Samples.seeds(1, RACES).toArray()) {
             try (var sim = Sim.seeded(seed)) {
                 var server = ApiServer.create(sim.scheduler());
                 var done = new ArrayList<String>();

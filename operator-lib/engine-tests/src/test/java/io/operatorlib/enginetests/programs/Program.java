@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import testsupport.Samples;
 
 /** A reconciler and what happens to it, as data. {@link #toString} is the Java expression that builds it. */
 record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
@@ -138,12 +138,12 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         return traits.contains(trait);
     }
 
-    /** The seeds from 1 on, or the one of a replay. */
+    /** Consecutive seeds, or the one of a replay. */
     static List<Long> seeds(int count) {
         Long replay = Long.getLong("operatorlib.programs.replay");
         return replay != null
                 ? List.of(replay)
-                : LongStream.rangeClosed(1, count).boxed().toList();
+                : Samples.seeds(1, count).boxed().toList();
     }
 
     static Program seeded(long seed) {

@@ -23,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -93,9 +92,7 @@ final class UserTokensTest {
 
     @Test
     void aTokenOutlastsATimeOutAndItsConnectionButNotARejection() throws Exception {
-        var target = new Target(
-                new Etcd.Endpoint("http://member:2380", "http://127.0.0.1:" + member.getPort()),
-                new Credentials("", "", "", "root", "secret"));
+        var target = target();
         try (var channels = new EtcdChannels()) {
             assertThat(logsIn(channels, target)).isTrue();
             failures.add(Status.DEADLINE_EXCEEDED);
@@ -134,19 +131,29 @@ final class UserTokensTest {
         assertThat(disconnected.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
+    /** The call has no deadline: on a busy machine, the first connection can take longer than a read may. */
     @Test
     void aLearnerIsAskedWithoutAToken() throws Exception {
-        var answered = CompletableFuture.supplyAsync(this::answers);
-        while (!answered.isDone()) {
-            var login = logins.poll(100, TimeUnit.MILLISECONDS);
-            if (login != null) {
-                login.onError(Status.UNAVAILABLE
-                        .withDescription("etcdserver: rpc not supported for learner")
-                        .asRuntimeException());
+        try (var channels = new EtcdChannels()) {
+            var answered =
+                    MaintenanceGrpc.newFutureStub(channels.of(target())).status(StatusRequest.getDefaultInstance());
+            while (!answered.isDone()) {
+                var login = logins.poll(100, TimeUnit.MILLISECONDS);
+                if (login != null) {
+                    login.onError(Status.UNAVAILABLE
+                            .withDescription("etcdserver: rpc not supported for learner")
+                            .asRuntimeException());
+                }
             }
-        }
 
-        assertThat(answered.get()).isTrue();
+            assertThat(answered.get().getHeader().getClusterId()).isEqualTo(CLUSTER);
+        }
+    }
+
+    private Target target() {
+        return new Target(
+                new Etcd.Endpoint("http://member:2380", "http://127.0.0.1:" + member.getPort()),
+                new Credentials("", "", "", "root", "secret"));
     }
 
     private void askUntilALoginWaits() {

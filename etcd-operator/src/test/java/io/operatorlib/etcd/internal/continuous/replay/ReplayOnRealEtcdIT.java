@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Samples;
 
 /** From a writer through the uploader, the replay and etcdutl to a new etcd. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,7 +42,7 @@ final class ReplayOnRealEtcdIT {
     @ParameterizedTest
     @ValueSource(ints = {5, 6, 7})
     void randomTargetsAreProvenAndEqualTheRecordOfTheWriter(int minor) throws Exception {
-        var random = new Random(minor);
+        var random = new Random(Samples.firstSeed(0) + minor);
         try (var server = EtcdServer.launch(Programs.etcd(minor), folder, Loopback.host());
                 var writer = new RecordingWriter(server)) {
             long lease = writer.grant(7, 900);

@@ -428,7 +428,7 @@ class ShardsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Samples.size("operatorlib.shards.seeds", 3, 20));
+        return Samples.seeds(0, Samples.size("operatorlib.shards.seeds", 3, 20));
     }
 
     @Sampled

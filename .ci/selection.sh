@@ -1,0 +1,86 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # it shares variables with .ci/run
+# Decides which tests .ci/run runs: all, those of some areas, or the quick ones.
+
+# The sources of the tests that any change can break: pages, recorded names, and rules for the code.
+REPOSITORY_CHECKS='/(repository|compatibility/gate|architecture)/[A-Za-z]*Test\.java$'
+REPOSITORY_CHECKS+='|(Pages?|Manual|TrapIndex|Architecture|Layers|DeprecatedTypes|InstallManifest|FrozenProgram)Test\.java$'
+
+COMPARISON=ReleasedBehaviourIT
+# A change of these files can change its result: the library, the kit, dependencies, manifests, and the comparison itself.
+COMPARED_FILES='^operator-lib(-testing/[^/]+)?/src/main/|(^|/)pom\.xml$|/deploy/|^tools/compatibility/'
+
+list_modules_of() { # list_modules_of "AREA..."
+  local area
+  for area in $1; do
+    case $area in
+      etcd) list_modules | grep -E '^etcd-operator' ;;
+      library) list_modules | grep -E '^(operator-lib(/|$)|postgres-operator-sketch|tools/compatibility)' ;;
+      kit) list_modules | grep -E '^(operator-lib-testing|tools/test-support|tools/compatibility)' ;;
+      docs) echo docs ;;
+    esac
+  done | sort -u
+}
+
+list_parts() { # list_parts "AREA...": without an area, all parts
+  local areas=${1:-etcd library kit docs}
+  printf ' scripts verify'
+  [[ ! $areas =~ etcd|library|kit ]] || printf ' comparison'
+  printf ' simulations'
+  [[ $areas != *docs* ]] || printf ' site'
+  printf ' integration e2e'
+  [[ $areas != *etcd* ]] || printf ' image'
+}
+
+list_files_since() { git diff --name-only --no-renames "$1" -- && git ls-files --others --exclude-standard; }
+
+# What differs from main, committed or not; if nothing does, the last commit. If git lacks that history, all files.
+list_changed_files() {
+  local base
+  if [ -n "${SINCE:-}" ]; then
+    git rev-parse -q --verify "$SINCE^{commit}" > /dev/null || { echo "SINCE=$SINCE is not a commit" >&2; return 2; }
+    list_files_since "$SINCE"
+  elif base=$(git merge-base HEAD main 2> /dev/null || git merge-base HEAD origin/main 2> /dev/null); then
+    list_files_since "$base" | grep . || list_files_since HEAD^ 2> /dev/null || git ls-files
+  else
+    git ls-files
+  fi
+}
+
+# Options for Maven. The filter selects classes, because Maven needs the other modules in its reactor, too.
+test_filter=(-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false)
+projects=''
+
+to_class_patterns() { sed 's|.*/src/test/java/||'; }
+
+keep_only() { # keep_only SOURCES: one in each line
+  comm -23 <(list_test_sources) <(sort -u <<< "$1") > "$logs/left-out.txt"
+  grep 'Test\.java$' <<< "$1" | to_class_patterns > "$logs/surefire-includes.txt"
+  test_filter+=("-Dsurefire.includesFile=$PWD/$logs/surefire-includes.txt")
+}
+
+select_quick_tests() { # select_quick_tests CHANGED_FILES
+  keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS"; list_test_sources | grep -xF -e "$1" || true)"
+}
+
+select_tests() { # select_tests "AREA...": without an area, all tests
+  : > "$logs/left-out.txt"
+  if [ -n "$1" ]; then
+    projects=$(list_modules_of "$1" | paste -sd, -)
+    keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS|^(${projects//,/|})/src/")"
+  fi
+  {
+    echo '**/*$*' # Failsafe's default: nested classes
+    to_class_patterns < "$logs/left-out.txt"
+    ! is_selected comparison || echo "**/$COMPARISON.java"
+  } > "$logs/failsafe-excludes.txt"
+}
+
+name_changed_slow_tests() { # name_changed_slow_tests CHANGED_FILES
+  local source names=''
+  for source in $(list_test_sources | grep -xF -e "$1" | grep -v "/$COMPARISON.java"); do
+    if ! is_abstract "$source" && { [ "$(find_tier "$source")" != unit ] || grep -q '^ *@LargeOnly' "$source"; }; then
+      names+=" $(basename "$source" .java)"
+    fi
+  done
+  [ -z "$names" ] || echo "== these changed classes have slow tests, which have not run: tools/test$names"
+}

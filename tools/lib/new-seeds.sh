@@ -1,0 +1,37 @@
+# shellcheck shell=bash
+# tools/nightly --minutes: runs the generators of tools/generators.txt in turn, each time with new seeds.
+
+list_generators() { awk '/^[a-z]/ && !seen[$1]++ {print $1}' tools/generators.txt; }
+
+run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
+  local end=$(($1 * 60)) logs=target/nightly names=("${@:2}") failures=() runs=0 name seed arguments replay log began
+  [ $# -gt 1 ] || read -ra names <<< "$(list_generators | xargs)"
+  for name in "${names[@]}"; do
+    grep -qxF -- "$name" <<< "$(list_generators)" \
+      || { echo "nightly: '$name' is not one of the generators: $(list_generators | xargs)" >&2; return 2; }
+  done
+  mkdir -p $logs
+  echo "== building"
+  mvn -B -ntp -q -Dfast -DskipTests package
+
+  while [ $runs = 0 ] || [ $SECONDS -lt $end ]; do
+    name=${names[runs % ${#names[@]}]} runs=$((runs + 1)) began=$SECONDS
+    seed=$((100000 + RANDOM * 32768 + RANDOM)) # above the seeds of the other tiers, and within an int
+    read -ra arguments <<< "$(awk -v name="$name" -v seed=$seed '
+      $1 == name {$1 = ""; gsub(/SEED/, seed); printf "%s", $0}' tools/generators.txt)"
+    replay=tools/test$(printf ' %q' "${arguments[@]}") log=$logs/$name-$seed.log
+    echo "== $name, seed $seed: $replay"
+    # shellcheck disable=SC2065 # this is not the command test of the shell
+    if tools/test "${arguments[@]}" > "$log" 2>&1; then
+      echo "   passed after $((SECONDS - began)) s"
+    else
+      echo "   FAILED after $((SECONDS - began)) s"
+      failures+=("== $name FAILED; see $log, and replay it with: $replay")
+    fi
+  done
+
+  [ $runs -ge ${#names[@]} ] || echo "== no time was left for: ${names[*]:runs}"
+  [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"
+  echo "== $((runs - ${#failures[@]})) of $runs runs passed in $((SECONDS / 60)) min $((SECONDS % 60)) s"
+  [ ${#failures[@]} = 0 ]
+}

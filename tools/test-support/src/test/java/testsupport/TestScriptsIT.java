@@ -1,0 +1,115 @@
+package testsupport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code tools/test}, {@code .ci/run} and {@code tools/nightly} select, and that no failure ends as a success. */
+class TestScriptsIT {
+    private final ScriptedCheckout checkout;
+
+    TestScriptsIT(@TempDir Path folder) throws IOException {
+        checkout = new ScriptedCheckout(folder);
+    }
+
+    private String run(int exitCode, String line) {
+        return checkout.command((Object[]) line.split(" ")).run().expect(exitCode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tools/test",
+                "tools/test QueueTest QeueTest",
+                "tools/test QueueTest#wroks",
+                ".ci/run ectd",
+                ".ci/run quick etcd",
+                "SINCE=typo .ci/run quick",
+                "tools/nightly --minutes 0",
+                "tools/nightly --minutes 1 typo"
+            })
+    void aWrongArgumentIsRefusedBeforeAnyBuild(String line) throws IOException {
+        assertThat(run(2, line)).isNotBlank();
+        assertThat(checkout.calls()).isEmpty();
+    }
+
+    @Test
+    void namedClassesRunInTheirModulesAndTiers() throws IOException {
+        assertThat(run(0, "tools/test Que*#works p.MemberE2E")).contains("QueueTest#works: 1 passed");
+        assertThat(checkout.calls())
+                .contains(
+                        "-pl operator-lib,etcd-operator -am -Dtest=p/QueueTest#works -Pe2e -Dit.test=p/MemberE2E verify");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tools/test QueueTest LayersTest",
+                "tools/test QueueTest#helps",
+                "OUTCOME=<skipped/> tools/test QueueTest"
+            })
+    void aNameForWhichNoTestHasRunIsAFailure(String line) {
+        assertThat(run(1, line)).contains("no test of p.");
+    }
+
+    @Test
+    void quickRunsTheRulesAndTheChangedUnitTestsAndNamesTheSlowOnes() throws IOException {
+        checkout.write("etcd-operator/src/test/java/p/NewTest.java", "");
+        checkout.write("etcd-operator/src/test/java/p/MemberE2E.java", "changed");
+
+        assertThat(run(0, ".ci/run quick")).contains("tools/test MemberE2E").doesNotContain("comparison");
+        assertThat(checkout.read("target/ci/surefire-includes.txt").lines())
+                .containsExactlyInAnyOrder("p/LayersTest.java", "p/NewTest.java");
+    }
+
+    @Test
+    void quickComparesWithTheReleaseAfterAChangeOfTheLibrary() throws IOException {
+        checkout.write("operator-lib/src/main/java/Queue.java", "");
+
+        assertThat(run(0, ".ci/run quick")).contains("comparison passed");
+        assertThat(run(1, "FAILING=ReleasedBehaviourIT .ci/run quick")).contains("comparison FAILED");
+    }
+
+    @Test
+    void anAreaLeavesOutTheTestsOfOtherModulesExceptTheRules() throws IOException {
+        run(0, ".ci/run etcd simulations");
+
+        assertThat(checkout.calls()).contains("-pl etcd-operator -am");
+        assertThat(checkout.read("target/ci/left-out.txt"))
+                .contains("QueueTest")
+                .doesNotContain("Member", "LayersTest");
+    }
+
+    @Test
+    void anEarlyFailureStopsTheGateUnlessItIsToKeepGoing() {
+        String gate = "FAILING=check-scripts .ci/run scripts verify simulations";
+
+        assertThat(run(1, gate)).contains("scripts FAILED", "simulations has not run");
+        assertThat(run(1, gate + " --keep-going")).containsPattern("simulations passed after .*, CPU \\d+ min");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Plarge", "package", "TestReports"})
+    void aFailedPartBuildOrReportFailsTheGate(String call) {
+        assertThat(run(1, "FAILING=" + call + " .ci/run simulations site")).contains("== FAILED");
+    }
+
+    /** Bash takes the start of its clock from SECONDS, so the minute is over after the first generator. */
+    @Test
+    void aFailedGeneratorPrintsTheCommandThatReplaysItsSeed() throws IOException {
+        checkout.write("tools/generators.txt", "queue QueueTest\nqueue -Dseed=SEED\nmembers MemberE2E -Dseed=SEED\n");
+
+        String output = run(1, "SECONDS=60 FAILING=-Dseed tools/nightly --minutes 1");
+
+        String seed = checkout.calls().replaceFirst("(?s).*(-Dseed=\\d+).*", "$1");
+        assertThat(output).contains("replay it with: tools/test QueueTest " + seed, "no time was left for: members");
+        assertThat(run(0, "SECONDS=60 tools/nightly --minutes 1"))
+                .contains("1 of 1 runs passed")
+                .doesNotContain(seed);
+    }
+}

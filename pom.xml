@@ -104,7 +104,7 @@
     <test.memory>-XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=256m</test.memory>
     <!-- what tests print goes to target/surefire-reports/*-output.txt -->
     <test.quiet>true</test.quiet>
-    <test.excluded>large-only</test.excluded>
+    <test.excluded>large-only &amp; !short-case</test.excluded>
     <!-- for each test without a @Timeout: see testsupport.Deadlines -->
     <operatorlib.tests.deadlineSeconds>600</operatorlib.tests.deadlineSeconds>
 
@@ -423,7 +423,7 @@
       </build>
     </profile>
 
-    <!-- Of the classes named *Test, runs only those that take a sample of seeds or crash points, with the large sample. -->
+    <!-- Of the classes named *Test, runs only the long simulations, and the large samples of seeds and crash points. -->
     <profile>
       <id>large</id>
       <properties>
@@ -436,7 +436,7 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
-                <groups>sampled</groups>
+                <groups>sampled &amp; !short-case</groups>
                 <reportNameSuffix>large</reportNameSuffix>
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>

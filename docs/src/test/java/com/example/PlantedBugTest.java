@@ -25,8 +25,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** The bug that the chaos test tutorial adds, and the report on it. */
+@LargeOnly
 class PlantedBugTest {
     private static final Path PAGE = Path.of("getting-started/first-chaos-test.md");
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks simulations that are too long for {@code mvn verify}. CI runs them once, with the large {@link Samples}. They also run
- * when {@code -Dtest} selects them.
+ * when {@code -Dtest} selects them. On a class, it applies to all tests except each {@link ShortCase}.
  */
 @Sampled
 @Tag("large-only")

@@ -134,7 +134,7 @@ public final class TestReports {
         }
         if (inTier) {
             Part part = findPart(module, name);
-            if (!LARGE_ONLY_CLASS.matcher(text).find()) {
+            if (!LARGE_ONLY_CLASS.matcher(text).find() || text.contains("@ShortCase")) {
                 checkReport(module, name, part);
             }
             if (USES_SAMPLES.matcher(text).find()) {

@@ -113,6 +113,14 @@ class TestReportsTest {
     }
 
     @Test
+    void aLargeOnlyClassWithAShortCaseMustRunInVerifyToo() throws IOException {
+        source("OneTest", "@LargeOnly\nclass OneTest {\n    @ShortCase\n");
+        report("surefire", "OneTest-large", PASSED);
+
+        assertThat(problems()).containsExactly("p.OneTest has not run");
+    }
+
+    @Test
     void anIntegrationTestMayNotTakeSamples() throws IOException {
         source("OneIT", "int seeds = Samples" + ".size(1, 10);");
         report("failsafe", "OneIT", PASSED);

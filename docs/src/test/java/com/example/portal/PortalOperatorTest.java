@@ -21,8 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Each test begins with a ready Portal, and the operator has only the permissions of its generated manifest. */
+@LargeOnly
 class PortalOperatorTest {
     private final Sim sim = Sim.seeded(1);
     private World world;
@@ -86,6 +89,7 @@ class PortalOperatorTest {
         assertThat(cluster.get(INGRESS)).isEmpty();
     }
 
+    @ShortCase
     @Test
     void anImageThatDoesNotStartIsNeverReportedAsReady() {
         cluster.patch(ID, "{\"spec\": {\"image\": \"portal:broken\"}}");
@@ -95,6 +99,7 @@ class PortalOperatorTest {
         assertThat(conditions(ID)).contains("RollingOut");
     }
 
+    @ShortCase
     @Test
     void aLostPasswordIsNotGeneratedAgain() {
         cluster.delete(SECRETS + "/id-admin");

@@ -11,7 +11,7 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /** The life of a wiki has each of the steps that manage children. */
@@ -22,8 +22,8 @@ class WikiOperatorTest {
     private static final String JOB = "/apis/batch/v1/namespaces/default/jobs/docs-migration";
     private static final Duration SOON = Duration.ofMinutes(5);
 
+    @LargeOnly
     @Test
-    @Sampled
     void eachStepSurvivesCrashesAndLostReplies() {
         var report = CrashPoints.sample("wiki", 1, Samples.size(7, 1), WikiOperatorTest::live);
         System.out.println(report);

@@ -15,6 +15,7 @@ import io.operatorlib.testing.chaos.Fault;
 import io.operatorlib.testing.chaos.Neighbour;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 class GreetingChaosTest {
 
@@ -32,6 +33,7 @@ class GreetingChaosTest {
     }
     // endregion
 
+    @LargeOnly
     @ChaosTest(seeds = 3)
     void onlyTheLastEditCounts(Chaos chaos) {
         var scenario = ChaosScenario.ofOperator("edits", GreetingOperator::operator)
@@ -45,6 +47,7 @@ class GreetingChaosTest {
         // endregion
     }
 
+    @LargeOnly
     @Test
     void itGetsAlongWithItsNeighbours() {
         var chaos = Chaos.of(1);
@@ -63,6 +66,7 @@ class GreetingChaosTest {
         assertThat(chaos.every(10).neighbours(single).times()).doesNotContainKey("SECOND_RESOURCE");
     }
 
+    @LargeOnly
     // region replicas
     @ChaosTest
     void onlyTheLeaderWrites(Chaos chaos) {

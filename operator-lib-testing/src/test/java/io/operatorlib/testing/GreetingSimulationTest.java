@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 class GreetingSimulationTest {
     record GreetingSpec(String text) {}
@@ -81,6 +82,7 @@ class GreetingSimulationTest {
                 .isPresent();
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void theGreetingOperatorConvergesFromACrashAtEachOfItsEffects(long seed) {

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
-import testsupport.Sampled;
+import testsupport.ShortCase;
 
 /** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
+@LargeOnly
 class EtcdBackupTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
@@ -87,7 +88,6 @@ class EtcdBackupTest {
     }
 
     @Test
-    @Sampled
     void eachBackupIsTakenOnceAndReportedAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("backup", 1, this::takeOneSnapshotAndThenMoreOnASchedule);
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -95,7 +95,6 @@ class EtcdBackupTest {
     }
 
     @Test
-    @LargeOnly
     void aRestoredClusterHasTheDataOfTheSnapshotAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -156,6 +155,7 @@ class EtcdBackupTest {
                  "spec": {"cluster": "db", "store": %s, "schedule": {%s}}}""".formatted(STORE, schedule));
     }
 
+    @ShortCase
     @Test
     void aRefusedPodIsQuotedUntilTheBackupIsCorrected() {
         try (var sim = Sim.seeded(1)) {

@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
-import testsupport.Sampled;
+import testsupport.ShortCase;
 
 /**
  * Restores of a running cluster, and the recovery of one that has lost its quorum, with crashes and lost replies at a sample of
  * the operator's crash points. {@link InvariantChecks} sees whether old data is deleted too early.
  */
+@LargeOnly
 class EtcdRestoreTest {
     private static final String RESTORES = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdrestores";
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
@@ -125,7 +126,6 @@ class EtcdRestoreTest {
     }
 
     @Test
-    @Sampled
     void aClusterGoesBackToItsSnapshotOnceAtEachCrashPoint() {
         var runs = new CrashSample(7, 1).run("restore in place", 1, sim -> restoreARunningCluster(sim, 1, true));
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -147,7 +147,6 @@ class EtcdRestoreTest {
     }
 
     @Test
-    @LargeOnly
     void aClusterWithoutQuorumIsRecoveredFromItsSurvivorAtEachCrashPoint() {
         var runs = new CrashSample(17, 5).run("recovery", 1, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -200,6 +199,7 @@ class EtcdRestoreTest {
         }
     }
 
+    @ShortCase
     @Test
     void twoRestoresAtOnceAreCarriedOutOneAfterTheOther() {
         try (var sim = Sim.seeded(1)) {

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
+@LargeOnly
 class EtcdUpgradeSnapshotTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
@@ -58,7 +60,6 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
-    @LargeOnly
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
         var runs = CRASHES.run("snapshot before an upgrade", 1, sim -> {
             var cluster = running(sim, 1);
@@ -142,6 +143,7 @@ class EtcdUpgradeSnapshotTest {
         }
     }
 
+    @ShortCase
     @Test
     void anUpgradeThatHasStoppedTheOnlyMemberIsSetBackWithoutAnotherSnapshot() {
         try (var sim = Sim.seeded(1)) {

@@ -22,10 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
-import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.ShortCase;
 
 /** Changes of a running cluster on the model of etcd, which knows what happens to members that skip a minor version. */
+@LargeOnly
 class EtcdUpgradeTest {
     private static final Duration TOLD = Duration.ofMinutes(2);
 
@@ -67,7 +68,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
         for (int millis = 0; millis <= 2_800; millis += 400) {
             try (var sim = Sim.seeded(1)) {
@@ -113,7 +113,6 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void oneEditUpgradesAClusterThroughThreeMinorVersionsAndOneBack(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
@@ -126,7 +125,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void anUpgradeWaitsForItsMembersOnlyAndAlwaysShowsItsProgress(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             for (int size : List.of(5, 3, 5, 3, 5, 3)) { // many actions that do not change the cluster version
@@ -149,7 +147,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void anOldPatchReleaseIsLeftByAllMembersBeforeTheNextMinorVersion(boolean persistent) {
         play(persistent, "3.5.16", cluster -> {
             cluster.version("3.6.16");
@@ -157,6 +154,7 @@ class EtcdUpgradeTest {
         });
     }
 
+    @ShortCase
     @Test
     void aMemberKeepsItsVolumeAndItsIdThroughAnUpgrade() {
         play(true, "3.6.16", cluster -> {
@@ -208,7 +206,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void anOptionReachesAllMembers(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("options", "{\"maxTxnOps\": 256}");
@@ -228,7 +225,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void anImageThatCannotBePulledCostsOneMemberUntilItIsCorrected(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("image", "\"nonexistent/etcd:v3.6.16\"");
@@ -241,7 +237,6 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
-    @LargeOnly
     void anImageWithAnotherReleaseReachesNoSecondMember(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.runtime().contains("mirror/etcd:v3.6.20", "3.6.11");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.LargeOnly;
 
 /** Each check detects a violation of its invariant. Numbers such as I1 are those of docs/contributing/etcd-invariants.md. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -160,6 +161,7 @@ class InvariantChecksTest {
                 .contains("I13: the volume of");
     }
 
+    @LargeOnly
     @Test
     void r3_theVolumeOfAReplacedMemberWhileTheRestoredOneDoesNotServe() {
         assertThat(violationOf(cluster -> cluster.createOnVolumes(1), TestCluster.CLAIMS, cluster -> {
@@ -199,6 +201,7 @@ class InvariantChecksTest {
         }
     }
 
+    @LargeOnly
     @Test
     void i14_aClusterThatIsBootstrappedFromARecordThatIsNotArmed() {
         try (var sim = Sim.seeded(1)) {
@@ -216,6 +219,7 @@ class InvariantChecksTest {
         }
     }
 
+    @LargeOnly
     @Test
     void i17_aSecondClusterOfOneResource() {
         try (var sim = Sim.seeded(1)) {

@@ -9,9 +9,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Members' pods with a kubelet: their addresses and their probes. */
 @Execution(ExecutionMode.CONCURRENT)
+@LargeOnly
 class MemberPodsTest {
     /** Longer than the liveness probe tolerates a process that does not answer at all. */
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -69,6 +72,7 @@ class MemberPodsTest {
 
     // ---- a volume reverts to an older copy ----
 
+    @ShortCase
     @Test
     void aFollowerOnAnOlderVolumeFailsAndIsReplaced() {
         try (var sim = Sim.seeded(1)) {

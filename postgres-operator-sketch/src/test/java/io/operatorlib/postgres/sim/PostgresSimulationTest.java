@@ -17,6 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -113,6 +114,7 @@ class PostgresSimulationTest {
         cluster.isAtRest();
     }
 
+    @LargeOnly
     @TestFactory
     List<DynamicTest> itConvergesFromACrashAtEachOfItsEffects() {
         var tests = new ArrayList<DynamicTest>();

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
@@ -41,8 +41,8 @@ final class CertificateLifetimesTest {
     private static final String CLIENT = "db-client";
     private static final Duration DAY = Duration.ofDays(1);
 
+    @LargeOnly
     @Test
-    @Sampled
     void noConnectionFailsBecauseOfACertificate() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             new Run(seed, 100).live();

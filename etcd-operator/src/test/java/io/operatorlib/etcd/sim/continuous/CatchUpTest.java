@@ -10,9 +10,11 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** The history of a cluster is deleted only after its uploader has read it, or has had the time for that. */
+@LargeOnly
 final class CatchUpTest {
     private static final String WAITING = "the continuous backup reads the last changes";
 
@@ -35,6 +37,7 @@ final class CatchUpTest {
         cluster.sim().pass(time);
     }
 
+    @ShortCase
     @Test
     void aCompactionWaitsUntilTheUploaderHasCaughtUp() {
         try (var sim = Sim.seeded(1)) {
@@ -50,7 +53,6 @@ final class CatchUpTest {
     }
 
     @Test
-    @Sampled
     void anUploaderThatNeverCatchesUpDoesNotPreventTheRecoveryAtAnyCrashPoint() {
         var runs = new CrashSample(15, 1).run("catch-up", 1, sim -> {
             var cluster = fill(sim);

@@ -18,12 +18,13 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** The uploader of an EtcdBackup, and what the status says about it. */
+@LargeOnly
 final class ContinuousBackupTest {
     @Test
-    @Sampled
     void theUploaderFollowsTheSpecAtEachCrashPoint() {
         var runs = new CrashSample(15, 1).run("continuous", 1, sim -> {
             var cluster = BackedUpCluster.start(sim);
@@ -97,6 +98,7 @@ final class ContinuousBackupTest {
         }
     }
 
+    @ShortCase
     @Test
     void readyIsFalseWhileTheUploaderFailsLagsOrDoesNotAnswer() {
         try (var sim = Sim.seeded(1)) {

@@ -12,16 +12,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Corrupt members on the model of etcd, in which a new member copies the damage of the leader. */
+@LargeOnly
 class EtcdCorruptionTest {
     private static final CrashSample CRASHES = new CrashSample(97, 11);
     private static final String OFTEN = "{\"corruptionCheck\":{\"intervalSeconds\":20}}";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
-    @Sampled
     void aCorruptLeaderIsReplacedAfterAFaultAtEachWriteAlthoughTheAlarmNamesAFollower() {
         var report = CRASHES.run("a corrupt leader", 1, sim -> {
             var cluster = running(sim, 3);
@@ -92,6 +93,7 @@ class EtcdCorruptionTest {
         });
     }
 
+    @ShortCase
     @Test
     void aMemberThatIsOnlyReportedLeavesTheServiceUntilAUserReplacesIt() {
         play(3, (sim, cluster) -> {

@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.ShortCase;
 
 /** Changes of the storage on the model of etcd, which checks that no acknowledged write is lost. */
+@LargeOnly
 class EtcdStorageTest {
     private static final CrashSample CRASHES = new CrashSample(97, 23);
 
@@ -56,7 +58,6 @@ class EtcdStorageTest {
 
     @ParameterizedTest
     @MethodSource("changes")
-    @Sampled
     void aChangeIsCompletedAfterAFaultAtEachWrite(Consumer<TestCluster> change) {
         var report = CRASHES.run("storage", 1, sim -> {
             var cluster = cluster(sim);
@@ -104,6 +105,7 @@ class EtcdStorageTest {
         }
     }
 
+    @ShortCase
     @Test
     void aClassThatDoesNotExistCostsNoMember() {
         try (var sim = Sim.seeded(1)) {

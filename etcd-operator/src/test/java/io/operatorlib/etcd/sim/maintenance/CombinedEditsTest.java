@@ -8,8 +8,11 @@ import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** A wrong edit, or its correction, that comes together with another change. */
+@LargeOnly
 class CombinedEditsTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String TYPO = "'nonexistent/etcd'";
@@ -38,6 +41,7 @@ class CombinedEditsTest {
                 () -> cluster.state().condition(type).contains(text));
     }
 
+    @ShortCase
     @Test
     void aCorrectionDoesNotWaitForThePreparationOfADowngrade() {
         start(1);

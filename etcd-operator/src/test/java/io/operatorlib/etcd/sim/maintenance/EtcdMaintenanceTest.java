@@ -21,10 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
-import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.ShortCase;
 
 /** Maintenance on the model of etcd, which checks that only one member is taken down, never the leader, and only while all serve. */
+@LargeOnly
 class EtcdMaintenanceTest {
     private static final CrashSample CRASHES = new CrashSample(97, 5);
 
@@ -82,7 +83,6 @@ class EtcdMaintenanceTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    @LargeOnly
     void aFaultAtAWriteChangesNothing(String name) {
         System.out.println(CRASHES.run(
                 name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));
@@ -132,6 +132,7 @@ class EtcdMaintenanceTest {
         }
     }
 
+    @ShortCase
     @Test
     void aFullDatabaseWhoseCopyDoesNotFitItsVolumeIsCompactedFirstIfTheSpecAllowsIt() {
         try (var sim = Sim.seeded(1)) {
@@ -280,7 +281,6 @@ class EtcdMaintenanceTest {
 
     /** All within two minutes, so that most faults hit maintenance. */
     @Test
-    @Sampled
     void maintenanceRecoversFromAllFaults() {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-maintained",

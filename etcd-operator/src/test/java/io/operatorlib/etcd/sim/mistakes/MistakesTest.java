@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
@@ -53,8 +53,8 @@ class MistakesTest {
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
+    @LargeOnly
     @Test
-    @Sampled
     void aMistakeIsNamedAndCanBeRepairedInEveryState() throws IOException {
         var cases = select();
         var findings = new ArrayList<Finding>();
@@ -93,6 +93,7 @@ class MistakesTest {
     }
 
     /** Two causes meet in each of these, and the samples are too small to have them. */
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -21,8 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Restores that are undone, that cannot finish, or that meet a wrong edit of their cluster. */
+@LargeOnly
 class RestoreMistakesTest {
     private static final String STORE = "store: {type: S3, path: 'backups/etcd'}";
     private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
@@ -245,6 +248,7 @@ class RestoreMistakesTest {
         assertThat(keys()).containsKey("kept");
     }
 
+    @ShortCase
     @Test
     void aRestoreRunsOnlyOnTheClusterWhoseIdItNames() {
         start(1, true);

@@ -17,8 +17,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Wrong edits of targets, keys and continuous backups, and their corrections. */
+@LargeOnly
 class RestoreTargetsTest {
     private static final String STORE = "store: {type: S3, path: 'backups/etcd'}";
     private static final String KEYS = "encryption: {secret: keys}";
@@ -153,6 +156,7 @@ class RestoreTargetsTest {
         edit(KEYS, "Restored");
     }
 
+    @ShortCase
     @Test
     void wrongFieldsOfABackupAreNamedAndStoreNothing() {
         for (String field : List.of("encryption: {}", "encryption: {secret: ''}", "compression: gizp")) {

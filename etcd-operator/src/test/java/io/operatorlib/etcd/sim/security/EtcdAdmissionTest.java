@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** What a client behind the Service meets while declared authentication is not on yet. */
+@LargeOnly
 class EtcdAdmissionTest {
     private static final String CORE = "/api/v1/namespaces/default/";
     private static final String GROUP = "/apis/etcd.database.coreos.com/v1/namespaces/default/";
@@ -108,7 +110,6 @@ class EtcdAdmissionTest {
     }
 
     @Test
-    @Sampled
     void aNewClusterAdmitsNoAnonymousClientAfterACrashAtEachWrite() {
         var runs = CRASHES.run("admission", 1, sim -> {
             var cluster = withSecrets(new TestCluster(sim, role));
@@ -123,7 +124,6 @@ class EtcdAdmissionTest {
     }
 
     @Test
-    @Sampled
     void aRestoredClusterAdmitsNoAnonymousClientAfterACrashAtEachWrite() {
         var runs = CRASHES.run("admission after a restore", 1, sim -> {
             var cluster = backedUp(sim);
@@ -183,6 +183,7 @@ class EtcdAdmissionTest {
         }
     }
 
+    @ShortCase
     @Test
     void aNewClusterWithAMissingSecretIsClosedAndSafeFromDrainsUntilTheEditIsReverted() {
         try (var sim = Sim.seeded(1)) {

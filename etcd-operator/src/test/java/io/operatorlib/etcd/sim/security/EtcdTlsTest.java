@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.ShortCase;
 
 /** Clusters with TLS on the model of etcd, in which members connect only where both speak the same. */
+@LargeOnly
 class EtcdTlsTest {
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
     private static final String REQUIRED = "{\"clients\": \"Required\"}";
@@ -40,7 +42,6 @@ class EtcdTlsTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void aClusterWithTlsFormsHealsAndResizes(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
@@ -57,7 +58,6 @@ class EtcdTlsTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void aRunningClusterChangesToTlsAndBack(boolean persistent) {
         play(persistent, "null", cluster -> {
@@ -73,7 +73,6 @@ class EtcdTlsTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void oneEditGivesNewPodsToTheMembersWhosePeerPortIsOpenAndToNoOthers(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
@@ -108,6 +107,7 @@ class EtcdTlsTest {
     }
 
     /** The members restart one after the other to trust the new authority, and then get certificates from it. */
+    @ShortCase
     @Test
     void aClusterWhoseAuthorityWasDeletedWithItsSpareGetsAnotherOne() {
         play(true, REQUIRED, cluster -> {

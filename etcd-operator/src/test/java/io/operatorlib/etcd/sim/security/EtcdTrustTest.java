@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
-import testsupport.Sampled;
+import testsupport.ShortCase;
 
 /** Certificates and CAs change, while no member accepts plain text and all {@link Handshakes} succeed. */
+@LargeOnly
 class EtcdTrustTest {
     private static final Duration LONG = Duration.ofDays(36_500);
     private static final Certificate FIRST_CA = Certificate.authority("first", Instant.EPOCH, LONG);
@@ -89,7 +90,6 @@ class EtcdTrustTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void aSwitchToSuppliedCertificatesIsRevertedInEachRoundAndThenCompleted(boolean persistent) {
         start(persistent, ISSUED);
@@ -110,7 +110,6 @@ class EtcdTrustTest {
     }
 
     @Test
-    @LargeOnly
     void switchesToOtherSecretsAndToIssuedCertificatesSurviveLostRepliesAndLeaveNothingBehind() {
         start(true, OURS);
         handshakes.checkFromNowOn();
@@ -133,7 +132,6 @@ class EtcdTrustTest {
     }
 
     @ParameterizedTest
-    @Sampled
     @MethodSource("onVolumes")
     void aCaIsReplacedInOneWriteWhichCanBeReverted(boolean persistent) {
         start(persistent, VALIDATED);
@@ -153,6 +151,7 @@ class EtcdTrustTest {
         cluster.isStable();
     }
 
+    @ShortCase
     @Test
     void anInvalidOrDeletedSecretReachesNoMemberAndStopsNoReplacement() {
         start(false, VALIDATED);

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Declared users on the model of etcd, which refuses an operator without a valid user. */
+@LargeOnly
 class EtcdUsersTest {
     static final String SECRETS = "/api/v1/namespaces/default/secrets";
     static final String SHOP = """
@@ -77,7 +79,6 @@ class EtcdUsersTest {
     }
 
     @Test
-    @Sampled
     void usersAreAddedChangedAndRemovedAfterACrashAtEachWrite() {
         crashAtEachWrite("users", cluster -> {
             cluster.editSpec("authentication", SHOP);
@@ -93,7 +94,6 @@ class EtcdUsersTest {
     }
 
     @Test
-    @Sampled
     void authenticationThatWasTurnedOnByHandIsTakenOverAfterACrashAtEachWrite() {
         crashAtEachWrite("users by hand", cluster -> {
             List.of(
@@ -137,6 +137,7 @@ class EtcdUsersTest {
         }
     }
 
+    @ShortCase
     @Test
     void mistakesAreNamedAndLockNoApplicationOut() {
         try (var sim = Sim.seeded(1)) {

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** A quota on Secrets that has no room for the spare CA or the copies of certificates stops nothing else. */
+@LargeOnly
 class SecretQuotaTest {
     private final Sim sim = Sim.seeded(1);
     private final TestCluster cluster = new TestCluster(sim, TestCluster.shippedRole()).withBudgets();

@@ -17,8 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** An object whose labels were removed or overwritten does not count as deleted. */
+@LargeOnly
 class LostLabelsTest {
     private static final List<String> KINDS = List.of("configmaps", "secrets", "persistentvolumeclaims", "pods");
 
@@ -213,6 +216,7 @@ class LostLabelsTest {
                 Duration.ZERO));
     }
 
+    @ShortCase
     @Test
     void aMemberWhoseLabelIsRefusedCanBeReplaced() {
         try (var sim = Sim.seeded(1)) {

@@ -42,8 +42,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Mistakes that leave the expectations true and the compared fields right.  */
+@LargeOnly
 class HiddenMistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/account";
     private static final String CORE = "/api/v1/namespaces/default/";
@@ -122,6 +125,7 @@ class HiddenMistakesTest {
                         .eventually("the account is right", expected));
     }
 
+    @ShortCase
     @Test
     void aForgottenFinalizerLeaksTheAccount() {
         var lines = failureOf(() -> chaos.neighbours(accounts(false, Broker::hasAccountWhileAppExists)));
@@ -269,6 +273,7 @@ class HiddenMistakesTest {
         chaos.play(scenario.ignoreField("secrets", "data.password"));
     }
 
+    @ShortCase
     @Test
     void twoCopiesOfAPasswordMustMatch() {
         var scenario = withSecrets(ports -> seen -> {

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -93,6 +94,7 @@ class OrdinaryOperatorsTest {
                         setsAReadinessGate()));
     }
 
+    @LargeOnly
     @Test
     void theTableMarksARunThatPassedOnlyByACondition() {
         var scenario = Apps.scenario(

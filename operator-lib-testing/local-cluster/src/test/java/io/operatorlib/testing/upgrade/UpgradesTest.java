@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
+@LargeOnly
 class UpgradesTest {
     /** Of {@link ShopRelease#FIRST}, in format 1. It stands for the files of users, so it must never be recorded again. */
     private static final Path FIRST = Path.of("src/test/resources/releases/shop.yaml");
@@ -22,6 +25,7 @@ class UpgradesTest {
     @TempDir
     Path folder;
 
+    @ShortCase
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "HARMLESS"})
     void aHarmlessReleasePasses(ShopRelease release) {
@@ -106,6 +110,7 @@ class UpgradesTest {
         assertThat(file).doesNotExist();
     }
 
+    @ShortCase
     @Test
     void aMissingEmptyOrNewerRecordFails() throws IOException {
         var scenario = ShopRelease.FIRST.scenario();

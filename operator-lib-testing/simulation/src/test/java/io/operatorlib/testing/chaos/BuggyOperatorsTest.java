@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.ShortCase;
 
+@LargeOnly
 class BuggyOperatorsTest {
     /** A failure with more steps than this is hard to understand. */
     private static final int FEW = 3;
@@ -33,7 +35,6 @@ class BuggyOperatorsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @LargeOnly
     void everyBugIsFoundAndReducedToAFewStepsAndTheRepairedTwinPasses(BuggyOperator operator, @TempDir Path folder)
             throws Exception {
         long began = System.nanoTime();
@@ -93,6 +94,7 @@ class BuggyOperatorsTest {
                 .contains("the Lease is stolen", "the Lease is deleted", "one replica is cut off");
     }
 
+    @ShortCase
     @Test
     void crashPointsFindABugSystematically() {
         var table = Chaos.of(1).crashPoints(BuggyOperator.TAKES_FOR_GRANTED.scenario());
@@ -109,6 +111,7 @@ class BuggyOperatorsTest {
         assertThat(table.failures()).noneMatch(failure -> failure.message().contains("the final state differs"));
     }
 
+    @ShortCase
     @ChaosTest(seeds = 3, faults = 4, edits = 2, minutes = 10)
     void aChaosTestGetsItsParameter(Chaos chaos) {
         var report = chaos.play(BuggyOperator.SOUND.scenario());

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
@@ -19,7 +19,7 @@ import testsupport.Samples;
  * still finds the bug. Each floor is about three quarters of the measured number, because every change of the engine moves
  * the runs a little.
  */
-@Sampled
+@LargeOnly
 class DetectionFloorsTest {
     private static final int SEEDS = 20;
 

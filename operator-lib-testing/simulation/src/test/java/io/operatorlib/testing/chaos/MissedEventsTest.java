@@ -30,9 +30,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** The engine tolerates missed watch events, and each of its safeguards is necessary for that. */
 @Execution(ExecutionMode.CONCURRENT)
+@LargeOnly
 class MissedEventsTest {
     private static final String KITCHEN = "/apis/zoo.operatorlib.io/v1/namespaces/default/rooms/kitchen";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -153,6 +156,7 @@ class MissedEventsTest {
                 .isPositive();
     }
 
+    @ShortCase
     @Test
     void aRunWhoseFaultIsNotInjectedFails() {
         var first = new AtomicBoolean(true);
@@ -166,6 +170,7 @@ class MissedEventsTest {
         assertThat(report.line()).contains(" 0 faults injected");
     }
 
+    @ShortCase
     @Test
     void aRandomFaultThatFindsNothingToAffectIsNotCountedAsInjected() {
         var scenario = BuggyOperator.SOUND.scenario().fault(Fault.deletion(cluster -> cluster, MAPS + "-none"));
@@ -198,6 +203,7 @@ class MissedEventsTest {
         assertThat(ways).doesNotContain(BlindSpot.Way.HELD, BlindSpot.Way.SKIPPED);
     }
 
+    @ShortCase
     @Test
     void withoutDeletePreconditionsAnObjectOfAUserIsDeleted() {
         var scenario = deletesWrongColour(Safeguards.NO_DELETE_PRECONDITIONS);

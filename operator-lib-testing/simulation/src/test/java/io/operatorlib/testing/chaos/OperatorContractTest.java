@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
+import testsupport.LargeOnly;
 
 class OperatorContractTest {
     private static final String DOOR = "/api/v1/namespaces/default/configmaps/kitchen-door";
@@ -92,6 +93,7 @@ class OperatorContractTest {
         }
     }
 
+    @LargeOnly
     @Test
     void anOperatorWithoutBugsFulfilsAllGuidelines() {
         var given = serving(cluster -> cluster.get(DOOR).isPresent());

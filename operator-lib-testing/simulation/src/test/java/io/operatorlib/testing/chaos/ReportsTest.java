@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
+import testsupport.LargeOnly;
 
 /** What failures say, what their replay options do, and what is logged. */
 @Isolated("sets system properties")
@@ -81,6 +82,7 @@ class ReportsTest {
         assertThatThrownBy(() -> Chaos.of(1).play(Shops.sound("shop"))).hasMessageContaining("scenario/seed");
     }
 
+    @LargeOnly
     @Test
     void aCrashPointNamesTheObject() {
         assertThat(failureOf(() -> Chaos.of(1)
@@ -99,6 +101,7 @@ class ReportsTest {
                 .doesNotContain("network client");
     }
 
+    @LargeOnly
     @Test
     void manyStepsDoNotPushTheReplayCommandDown(@TempDir Path folder) throws IOException {
         useSchedule(

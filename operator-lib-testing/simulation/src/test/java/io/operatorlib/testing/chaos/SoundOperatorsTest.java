@@ -26,8 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Correct operators that the checks report until their scenario declares what is intended. */
+@LargeOnly
 class SoundOperatorsTest {
     private static final int SEEDS = 2;
     private static final Duration PERIOD = Duration.ofMinutes(1);
@@ -177,6 +180,7 @@ class SoundOperatorsTest {
                 .contains("heartbeat of books");
     }
 
+    @ShortCase
     @Test
     void aMalformedDeclarationIsRefused() {
         assertThatThrownBy(() -> history().ignoreField("Shop", "status")).hasMessageContaining("plural in lower case");
@@ -208,6 +212,7 @@ class SoundOperatorsTest {
                 .contains("shops/books/status");
     }
 
+    @ShortCase
     @Test
     void aSlowChangeGetsMoreTime(@TempDir Path folder) {
         var slow = Shops.scenario("warms up", seen -> {

@@ -29,14 +29,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /**
  * The engine between a user and an API server that is cut off, silent, slow, forgetful, busy or restored: nothing is
  * lost, nothing that is gone is acted for, nothing is decided on a state older than what was written.
  */
-@Sampled
+@LargeOnly
 class EngineUnderFaultsTest {
     private static final Duration AT_LEAST = Duration.ofMinutes(10);
     private static final Duration LONG = Duration.ofMinutes(10);

@@ -6,11 +6,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 @Execution(ExecutionMode.CONCURRENT)
-@Sampled
+@LargeOnly
 class ElectionInSimulationTest {
     private static final int SEEDS = Samples.size("operatorlib.elector.seeds", 4, 16);
     private static final long FIRST = Long.getLong("operatorlib.elector.seed", 0);

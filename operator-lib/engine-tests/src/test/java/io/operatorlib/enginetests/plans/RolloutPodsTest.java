@@ -41,8 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** Rollouts whose counters mislead, beside the simulated controllers of workloads. */
+@LargeOnly
 class RolloutPodsTest {
     private static final String A = "/apis/plans.example.com/v1/namespaces/default/apps/a";
     private static final String SET = "/apis/apps/v1/namespaces/default/statefulsets/a-db";
@@ -141,6 +144,7 @@ class RolloutPodsTest {
         return apply(Rollout.of(seen, set).replaceable());
     }
 
+    @ShortCase
     @Test
     void smallClaimsAreNamedUntilTheRevert() throws IOException {
         start(true, RolloutPodsTest::database);
@@ -190,6 +194,7 @@ class RolloutPodsTest {
         assertThat(cluster.list(PODS)).isEmpty();
     }
 
+    @ShortCase
     @Test
     void aStatefulSetWithoutAnOwnerIsReplaced() throws IOException {
         start(true, seen -> text(seen).equals("pause") ? Plan.withoutStatus() : database(seen));

@@ -13,7 +13,7 @@ import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import testsupport.Sampled;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 
 /** Generated programs in the simulation. */
@@ -21,8 +21,8 @@ class GeneratedProgramsTest {
     private static final String REPLAY = "\nreplay: mvn -q -Dfast -pl :operator-lib-engine-tests -am test"
             + " -Dtest=GeneratedProgramsTest -Dsurefire.failIfNoSpecifiedTests=false -Doperatorlib.programs.replay=";
 
+    @LargeOnly
     @Test
-    @Sampled
     void noProgramLosesDataRepeatsWorkOrReportsSuccessFalsely() {
         var byRule = new TreeMap<String, String>();
         for (long seed : Program.seeds(Samples.size("operatorlib.programs", 5, 20))) {
@@ -35,8 +35,8 @@ class GeneratedProgramsTest {
                 .isEmpty();
     }
 
+    @LargeOnly
     @Test
-    @Sampled
     void programsEndInTheSameStateWithAndWithoutEachShortcut() {
         for (long seed : Program.seeds(Samples.size("operatorlib.programs", 1, 5))) {
             // few programs have successive applies by chance

@@ -94,9 +94,18 @@ final class Definitions {
             .convertedBy(ConversionWebhook.service("shops", "shop-operator", 443, "/convert"));
     // endregion
 
+    // region migrate-under-check
+    static Operator installedByHelm() {
+        return Operator.named("shop-operator")
+                .crd(DEPRECATED.migratingStorage())
+                .crdPolicy(CrdPolicy.CHECK);
+    }
+    // endregion
+
     // region stop-serving
     static final Crd UNSERVED = DEFINITION
             .revision(7)
+            .upgradesFrom(6)
             .spoke(CrdVersion.of(OLD_SHOP)
                     .preservingUnknown()
                     .deprecated("use demo.operatorlib.io/v1")
@@ -105,6 +114,6 @@ final class Definitions {
     // endregion
 
     // region removed
-    static final Crd REMOVED = DEFINITION.revision(8);
+    static final Crd REMOVED = DEFINITION.revision(8).upgradesFrom(7);
     // endregion
 }

@@ -34,12 +34,31 @@ final class OldVersion {
             Conversion.hub(GreetingOperator.GREETING).spoke(OLD, OldVersion::toHub, OldVersion::fromHub);
     // endregion
 
+    // region spoke-first
+    static Operator adding() {
+        var conversion = Conversion.hub(OLD).spoke(GreetingOperator.GREETING, OldVersion::fromHub, OldVersion::toHub);
+        return Operator.named("greeting-operator")
+                .crd(Crd.hub(OLD).revision(2).spoke(CrdVersion.of(GreetingOperator.GREETING)))
+                .webhookServer(
+                        ConversionServer.behindService("greeting-operator").converting(conversion));
+    }
+    // endregion
+
     // region converting-operator
     static Operator converting() {
         return Operator.named("greeting-operator")
-                .crd(Crd.hub(GreetingOperator.GREETING).spoke(CrdVersion.of(OLD)))
+                .crd(Crd.hub(GreetingOperator.GREETING).revision(3).spoke(CrdVersion.of(OLD)))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(CONVERSION));
     }
+    // endregion
+
+    record Unsigned(String message) {}
+
+    static final Kind<Unsigned, GreetingStatus> UNSIGNED =
+            Kind.of("demo.operatorlib.io", "v1alpha1", "Greeting", Unsigned.class, GreetingStatus.class);
+
+    // region dropping
+    static final Crd WITHOUT_SIGNATURE = Crd.hub(UNSIGNED).revision(2).dropping(".spec.signature");
     // endregion
 }

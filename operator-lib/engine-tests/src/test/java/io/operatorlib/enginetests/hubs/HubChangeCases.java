@@ -10,6 +10,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
@@ -109,6 +110,20 @@ abstract class HubChangeCases {
         install(notes.unserved());
 
         assertThatMigrationStops(notes.unserved(), "default/full: .spec.message of v1 may be lost", "default/plain: ");
+    }
+
+    @Test
+    void aConvertedValueForWhichTheInstalledHubHasNoPlaceStopsTheMigration() throws InterruptedException {
+        record Narrow(@Nullable Integer size) {}
+        storeInV1();
+        Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
+        install(Crd.hub(notes.kind("v2", Narrow.class))
+                .spoke(CrdVersion.of(notes.v1()))
+                .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
+        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK));
+
+        assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
     }
 
     @Test

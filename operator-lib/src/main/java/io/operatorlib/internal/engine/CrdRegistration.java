@@ -6,11 +6,10 @@ import io.operatorlib.crd.CrdException;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.internal.engine.versions.InstalledCrds;
 import io.operatorlib.internal.engine.versions.MetadataMigration;
 import io.operatorlib.internal.engine.versions.MigrationScope;
-import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.json.CodecException;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.log.Loggers;
@@ -64,32 +63,33 @@ public record CrdRegistration(
 
     /**
      * The interval between attempts of an incomplete migration. Long, because a person has to repair objects
-     * first.
+     * first. A change of a CRD ends the wait.
      */
     private static final Duration AFTER_INCOMPLETE = Duration.ofMinutes(10);
 
     /**
      * Blocks until all CRDs are served, and retries as often as necessary.
      *
-     * @param guard learns of the installed CRDs before the first reconcile
+     * @param installed learns of the installed CRDs before the first reconcile
      * @param problem receives the reason why a CRD is not registered, and an empty text once it is
      */
-    void run(KubeApi kube, Scheduler scheduler, RewriteGuard guard, Consumer<String> problem)
+    void run(KubeApi kube, Scheduler scheduler, InstalledCrds installed, Consumer<String> problem)
             throws InterruptedException {
         var registrar = new CrdRegistrar(kube, scheduler, fieldManager, policy);
         for (Crd each : crds) {
             Crd crd = preparation.prepared(each);
             new MetadataMigration(kube, scheduler, fieldManager, scope).runBeforeRegistration(crd);
-            while (!tryRegister(registrar, crd, guard, problem)) {
+            while (!tryRegister(registrar, crd, installed, problem)) {
                 scheduler.sleep(AFTER_REFUSAL);
             }
         }
     }
 
-    private static boolean tryRegister(CrdRegistrar registrar, Crd crd, RewriteGuard guard, Consumer<String> problem)
+    private static boolean tryRegister(
+            CrdRegistrar registrar, Crd crd, InstalledCrds installed, Consumer<String> problem)
             throws InterruptedException {
         try {
-            registrar.register(crd, installed -> guard.update(crd, Json.parse(installed)));
+            registrar.register(crd, json -> installed.update(crd, json));
             problem.accept("");
             return true;
         } catch (CrdException e) {
@@ -110,13 +110,16 @@ public record CrdRegistration(
      * Rewrites objects whose metadata names a retired version, and those that are stored in another version than the hub's.
      * Blocks until there are none.
      */
-    void migrate(KubeApi api, Scheduler scheduler) throws InterruptedException {
+    void migrate(KubeApi api, Scheduler scheduler, InstalledCrds installed) throws InterruptedException {
         var metadata = new MetadataMigration(api, scheduler, fieldManager, scope);
         var pending = new ArrayList<Migration>();
         for (Crd crd : crds) {
             // only then do the generated roles cover the resources of all namespaces
             boolean migratesStorage = crd.migratesStorage(policy);
-            pending.add(new Migration(crd, () -> metadata.run(crd, migratesStorage)));
+            pending.add(new Migration(crd, () -> {
+                boolean early = installed.servesRetiredVersion(crd);
+                return metadata.run(crd, migratesStorage) && !early;
+            }));
             if (migratesStorage) {
                 boolean ownConversion =
                         scope.conversionOf(KindRef.of(crd.kind())).isPresent();
@@ -124,8 +127,10 @@ public record CrdRegistration(
                 pending.add(new Migration(crd, () -> storage.run(crd).complete()));
             }
         }
+        long ticket = installed.changes().ticket();
         for (var left = attempt(pending); !left.isEmpty(); left = attempt(left)) {
-            scheduler.sleep(AFTER_INCOMPLETE);
+            installed.changes().await(ticket, AFTER_INCOMPLETE);
+            ticket = installed.changes().ticket();
         }
     }
 

@@ -168,7 +168,7 @@ public final class Engine implements RunningOperator {
     /** @param exclusive whether other installations have to be excluded; not in a dry run */
     private void begin(boolean exclusive, Work work, Runnable afterwards) {
         try {
-            registration.run(context.unfenced, scheduler, context.rewrites, problem -> refused = problem);
+            registration.run(context.unfenced, scheduler, context.installed, problem -> refused = problem);
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.claims.ifPresent(claims -> claims.start(context.meters));
@@ -177,7 +177,7 @@ public final class Engine implements RunningOperator {
             if (exclusive) {
                 context.foreignClaims.ifPresent(ForeignClaims::respect);
             }
-            context.crds.start(context.unfenced, registration);
+            context.crds.start(context.unfenced, registration, context.installed);
             long began = scheduler.nanoTime();
             context.readiness.awaitSynced(() -> state == State.STARTING);
             LOG.info(
@@ -204,7 +204,7 @@ public final class Engine implements RunningOperator {
                 }
                 afterwards.run();
                 LOG.info("reconciling controllers={}", loops.size());
-                registration.migrate(context.fenced, scheduler);
+                registration.migrate(context.fenced, scheduler, context.installed);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

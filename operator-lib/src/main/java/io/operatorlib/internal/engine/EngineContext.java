@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.engine.shard.Releases;
+import io.operatorlib.internal.engine.versions.InstalledCrds;
 import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.json.Codec;
@@ -59,6 +60,7 @@ final class EngineContext {
     final EventRecorder events;
     final FollowedCrds crds;
     final RewriteGuard rewrites;
+    final InstalledCrds installed;
 
     /** Both are empty unless the operator is a shard. */
     final Optional<Claims> claims;
@@ -83,6 +85,7 @@ final class EngineContext {
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced);
         this.rewrites = new RewriteGuard(unfenced);
+        this.installed = new InstalledCrds(rewrites, scheduler);
         var primary = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))
                 .toList();

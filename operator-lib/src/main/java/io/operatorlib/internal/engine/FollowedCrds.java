@@ -9,6 +9,7 @@ import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.guard.SpecGuard;
+import io.operatorlib.internal.engine.versions.InstalledCrds;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * The state of the operator's CRDs while it runs.
@@ -80,7 +82,7 @@ final class FollowedCrds {
     }
 
     /** Starts to follow the registered CRDs, each in a thread of its own. */
-    synchronized void start(KubeApi api, CrdRegistration registration) {
+    synchronized void start(KubeApi api, CrdRegistration registration, InstalledCrds installed) {
         addGuards(api, registration.crds(), registration.scope().conversions());
         for (Crd crd : registration.crds()) {
             var follower = new CrdFollower(
@@ -88,7 +90,7 @@ final class FollowedCrds {
                     scheduler,
                     registration.fieldManager(),
                     registration.policy(),
-                    listener(KindRef.of(crd.kind()), listVersions(crd)));
+                    listener(json -> installed.update(crd, json), KindRef.of(crd.kind()), listVersions(crd)));
             tasks.add(scheduler.fork("crd-" + crd.kind().plural(), () -> {
                 try {
                     follower.follow(
@@ -101,10 +103,11 @@ final class FollowedCrds {
         }
     }
 
-    private CrdFollower.Listener listener(KindRef kind, List<KindRef> versions) {
+    private CrdFollower.Listener listener(Consumer<String> reader, KindRef kind, List<KindRef> versions) {
         return new CrdFollower.Listener() {
             @Override
             public void read(String installed) {
+                reader.accept(installed);
                 if (guards.containsKey(kind)) {
                     JsonObject crd = Json.parse(installed);
                     versions.forEach(version -> guard(version).orElseThrow().observe(crd));

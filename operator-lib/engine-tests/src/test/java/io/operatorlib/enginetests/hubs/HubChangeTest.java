@@ -3,8 +3,11 @@ package io.operatorlib.enginetests.hubs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionReviews;
@@ -86,6 +89,41 @@ class HubChangeTest extends HubChangeCases {
         var reviews = ConversionReviews.of(List.of(conversion));
         server.webhooks((config, review) -> reviews.answer(review));
         return "https://notes.invalid:9443";
+    }
+
+    @Test
+    void bothMigrationsBeginWhenTheCrdArrivesAfterItsOperator() throws InterruptedException {
+        storeInV1();
+        var webhook = ConversionWebhook.url(route(notes.conversionFor(notes.promoted())));
+        install(notes.added().convertedBy(webhook));
+        for (Crd crd : List.of(notes.promoted(), notes.unserved())) {
+            upgrade(converting(crd.migratingStorage()).crdPolicy(CrdPolicy.CHECK));
+            sim.pass(Duration.ofSeconds(10));
+            install(crd.convertedBy(webhook));
+            awaitMigration();
+        }
+
+        await(() -> assertThat(client().get(KindRef.of(notes.v2()), new ResourceKey("default", "full"))
+                        .toString())
+                .doesNotContain(notes.v1().apiVersion()));
+    }
+
+    @Test
+    void aRunningOperatorHoldsAResourceUntilTheCrdGetsItsConversion() throws InterruptedException {
+        storeInV1();
+        upgrade(operator(notes.first())
+                .controller(Controller.of(notes.v1())
+                        .reconcile(seen -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
+                                .requeueAfter(Duration.ofSeconds(30)))));
+        awaitReconciledIn("v1", "full");
+        sim.pass(Duration.ofSeconds(5));
+
+        install(notes.promoted());
+        awaitWarning();
+        install(notes.promoted().convertedBy(ConversionWebhook.url(route(notes.conversionFor(notes.promoted())))));
+
+        awaitReconciledIn("v2", "full");
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
     }
 
     @Test

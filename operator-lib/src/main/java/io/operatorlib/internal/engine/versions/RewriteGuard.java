@@ -31,7 +31,7 @@ public final class RewriteGuard {
     }
 
     /** Takes note of the CRD that is installed now. */
-    public void update(Crd crd, JsonObject installed) {
+    void update(Crd crd, JsonObject installed) {
         var live = new CrdManifest(installed);
         var kinds = crd.versions().stream().map(version -> KindRef.of(version.kind()));
         if (live.convertsByPruning() && live.stored().size() > 1) {

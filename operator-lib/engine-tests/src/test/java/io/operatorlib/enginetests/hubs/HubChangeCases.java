@@ -10,7 +10,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
-import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
@@ -110,20 +109,6 @@ abstract class HubChangeCases {
         install(notes.unserved());
 
         assertThatMigrationStops(notes.unserved(), "default/full: .spec.message of v1 may be lost", "default/plain: ");
-    }
-
-    @Test
-    void aConvertedValueForWhichTheInstalledHubHasNoPlaceStopsTheMigration() throws InterruptedException {
-        record Narrow(@Nullable Integer size) {}
-        storeInV1();
-        Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
-        install(Crd.hub(notes.kind("v2", Narrow.class))
-                .spoke(CrdVersion.of(notes.v1()))
-                .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
-        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK));
-
-        assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
-        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
     }
 
     @Test
@@ -273,7 +258,7 @@ abstract class HubChangeCases {
         }
     }
 
-    private void assertThatMigrationStops(Crd crd, String... refusals) throws InterruptedException {
+    void assertThatMigrationStops(Crd crd, String... refusals) throws InterruptedException {
         var report = new StorageMigration(api(), scheduler(), "notes").run(crd);
         assertThat(report.complete()).isFalse();
         assertThat(report.refused())

@@ -57,9 +57,10 @@ run_verify() {
 run_build() { mvn -B -ntp -Dfast -DskipTests package; }
 
 run_comparison() {
-  local every=1
-  ! $quick || every=3 # all programs take over two minutes
-  tools/test "$COMPARISON" -Dcompatibility.programs.every=$every "${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison
+  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison)
+  ! $quick || options+=(-Dcompatibility.programs.every=3) # all programs take over two minutes
+  # --recompile judges classes as the build did, and so finds them all up to date
+  tools/test --recompile "$COMPARISON" "${options[@]}"
 }
 
 run_site() { nice tools/site build --compiled; }

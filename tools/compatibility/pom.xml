@@ -178,6 +178,9 @@
                   <includes combine.children="append">
                     <include>**/CacheOnMachineTest.java</include>
                   </includes>
+                  <systemPropertyVariables>
+                    <compatibility.jvm>${test.memory} ${test.jit.simulations}</compatibility.jvm>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
             </executions>

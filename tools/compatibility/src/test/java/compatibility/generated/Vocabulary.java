@@ -1,0 +1,68 @@
+package compatibility.generated;
+
+import compatibility.generated.App.Part;
+import compatibility.generated.App.Spec;
+import compatibility.generated.App.Status;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * The words of which programs consist. A program is a line such as {@code generate waiting:job prune @restarted}: the parts of its
+ * plan, each with an optional join, and then its circumstances.
+ */
+final class Vocabulary {
+    /** How a part is added to the plan so far. */
+    interface Join {
+        Plan<Status> add(Plan<Status> plan, Plan<Status> part, Observed<Spec, Status> seen);
+    }
+
+    final Map<String, Part> parts = new LinkedHashMap<>();
+    final Map<String, Join> joins = new LinkedHashMap<>();
+    final Map<String, Consumer<ProgramRun>> circumstances = new LinkedHashMap<>();
+
+    /** Each part in each circumstance, and each pair of parts with each join of the first or a wait of the second. */
+    List<String> listPairs() {
+        List<String> programs = new ArrayList<>();
+        for (String first : parts.keySet()) {
+            for (String circumstance : circumstances.keySet()) {
+                programs.add(first + " " + circumstance);
+                // many parts and circumstances do nothing without a Secret
+                programs.add("generate " + first + " " + circumstance);
+            }
+            for (String second : parts.keySet()) {
+                joins.keySet().forEach(join -> programs.add(join + first + " " + second));
+                programs.add(first + " waiting:" + second);
+            }
+        }
+        return programs;
+    }
+
+    /** A program of three to five parts, in one or two circumstances. */
+    String draw(long seed) {
+        var random = new SplittableRandom(seed);
+        List<String> words = new ArrayList<>();
+        for (int left = random.nextInt(3, 6); left > 0; left--) {
+            words.add((random.nextBoolean() ? "" : pick(random, joins)) + pick(random, parts));
+        }
+        words.add(pick(random, circumstances));
+        words.add(pick(random, circumstances));
+        return String.join(" ", words.stream().distinct().toList());
+    }
+
+    private static String pick(SplittableRandom random, Map<String, ?> words) {
+        return List.copyOf(words.keySet()).get(random.nextInt(words.size()));
+    }
+
+    static <V> V lookUp(Map<String, V> words, String word) {
+        if (!words.containsKey(word)) {
+            throw new IllegalArgumentException("'" + word + "' is none of " + words.keySet());
+        }
+        return words.get(word);
+    }
+}

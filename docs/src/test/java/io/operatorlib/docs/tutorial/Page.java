@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A line that begins {@code Press Ctrl-C in the NAME's terminal} ends that terminal's command.
  *   <li>{@code sh clone}: in a clone of the project.
  *   <li>A block of anything else after a line that ends with a path in back ticks and a colon is written to that file.
+ *   <li>A block of {@code diff} there edits the file instead. Lines of {@code @@} separate its hunks.
  * </ul>
  */
 record Page(Path file, List<Action> actions) {
@@ -48,6 +50,20 @@ record Page(Path file, List<Action> actions) {
 
     /** Writes a file. */
     record Write(String path, String text) implements Action {}
+
+    /** Replaces lines that occur once in a file. */
+    record Edit(String path, String before, String after) implements Action {
+        static Edit of(String path, String hunk) {
+            return new Edit(path, keepLines(hunk, "+"), keepLines(hunk, "-"));
+        }
+
+        private static String keepLines(String hunk, String exceptMarked) {
+            return hunk.lines()
+                    .filter(line -> !line.startsWith(exceptMarked))
+                    .map(line -> line.substring(1) + "\n")
+                    .collect(Collectors.joining());
+        }
+    }
 
     static Page read(Path file) throws IOException {
         return read(file, UnaryOperator.identity());
@@ -99,6 +115,10 @@ record Page(Path file, List<Action> actions) {
             actions.add(new Start(where.substring("terminal=".length()), text, ""));
         } else if (language.equals("sh")) {
             actions.add(new Type(text, null));
+        } else if (language.equals("diff") && path.matches()) {
+            for (String hunk : text.split("(?m)^@@\n", -1)) {
+                actions.add(Edit.of(path.group(1), hunk));
+            }
         } else if (path.matches()) {
             actions.add(new Write(path.group(1), text));
         }

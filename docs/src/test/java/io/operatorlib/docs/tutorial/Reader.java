@@ -79,6 +79,11 @@ final class Reader implements AutoCloseable {
                 end(end.terminal());
             } else if (action instanceof Page.Write write) {
                 Files.writeString(terminal.folder().resolve(write.path()), write.text());
+            } else if (action instanceof Page.Edit edit) {
+                Path file = terminal.folder().resolve(edit.path());
+                String text = Files.readString(file);
+                assertThat(text).containsOnlyOnce(edit.before());
+                Files.writeString(file, text.replace(edit.before(), edit.after()));
             } else if (action instanceof Page.InClone inClone) {
                 try (var there = terminal("clone", clone)) {
                     assertThat(there.run(inClone.commands(), PATIENCE.multipliedBy(5)))

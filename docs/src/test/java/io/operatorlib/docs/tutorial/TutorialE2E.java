@@ -12,7 +12,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -41,8 +43,12 @@ class TutorialE2E {
     /** The test takes a free port instead, because builds run side by side. */
     private static final String FORWARDED_PORT = "8888";
 
+    private static final String WEBHOOK_PORT = "9443";
+
+    /** The second page continues in the project of the first. Its last commands show that no pod has restarted. */
     @Test
-    void yourFirstOperator(@TempDir Path place) throws Exception {
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // the usual ten for each page
+    void yourFirstOperatorAndItsApiChange(@TempDir Path place) throws Exception {
         var user = new OrdinaryUser(place);
         Path clone = place.resolve("my clone");
         Path work = Files.createDirectory(place.resolve("my projects"));
@@ -53,7 +59,8 @@ class TutorialE2E {
         }
         // Maven splits this variable at spaces, so the home has none
         String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
-        follow("getting-started/first-operator", user, place, work, clone, Map.of("MAVEN_OPTS", maven));
+        var pages = List.of("getting-started/first-operator", "getting-started/first-api-change");
+        follow(pages, user, place, work, clone, Map.of("MAVEN_OPTS", maven));
 
         assertThat(work.resolve("website-operator/.gitattributes")).content().contains("eol=lf");
         assertThat(Files.getOwner(work.resolve("website-operator/target")).getName())
@@ -87,25 +94,29 @@ class TutorialE2E {
                 "the module etcd-quickstart, packaged");
         var user = new OrdinaryUser(place);
         Path clone = user.shareCheckout();
-        follow("etcd-operator/tutorial", user, place, clone, clone, user.shareEtcd(List.of(Programs.etcd())));
+        follow(List.of("etcd-operator/tutorial"), user, place, clone, clone, user.shareEtcd(List.of(Programs.etcd())));
     }
 
     private static void follow(
-            String name, OrdinaryUser user, Path place, Path folder, Path clone, Map<String, String> machine)
+            List<String> names, OrdinaryUser user, Path place, Path folder, Path clone, Map<String, String> machine)
             throws Exception {
         Programs.onPath("mvn");
         var environment = new HashMap<>(machine);
         Path kubectl = user.share(Programs.kubernetes(), "kubernetes")
                 .resolve(Programs.kubectl().getFileName());
         environment.put("PATH", kubectl.getParent() + File.pathSeparator + System.getenv("PATH"));
-        String port = freePort();
-        var page = Page.read(Checkout.file("docs/" + name + ".md"), line -> line.replace(FORWARDED_PORT, port));
         Files.createDirectories(place.resolve("home"));
         Files.createDirectories(place.resolve("logs"));
         try (var reader = new Reader(place, folder, clone, environment, user.handOver())) {
-            reader.follow(NEWCOMER ? page : page.withoutClone());
+            for (String name : names) {
+                String port = freePort(); // no page has both
+                var page = Page.read(
+                        Checkout.file("docs/" + name + ".md"),
+                        line -> line.replaceAll(FORWARDED_PORT + "|" + WEBHOOK_PORT, port));
+                reader.follow(NEWCOMER ? page : page.withoutClone());
+            }
         } finally {
-            keep(name, place.resolve("logs"));
+            keep(names.get(0), place.resolve("logs"));
         }
     }
 

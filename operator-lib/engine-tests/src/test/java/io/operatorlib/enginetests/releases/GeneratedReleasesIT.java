@@ -1,0 +1,62 @@
+package io.operatorlib.enginetests.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.Programs;
+
+/** Generated sequences of releases on a real kube-apiserver. Each has its own namespace and API group. */
+class GeneratedReleasesIT {
+    /** A sequence mostly waits, and two cores serve this many. */
+    private static final int AT_ONCE = 15;
+
+    private static final String REPLAY = "\nreplay: tools/test GeneratedReleasesIT -Doperatorlib.releases.replay=";
+
+    @Test
+    void everyReleaseThatTheBuildAcceptsStartsAndKeepsEveryValue(@TempDir Path folder) throws Exception {
+        var trials = new Trials(folder);
+        var failures = new ArrayList<String>();
+        var threads = Executors.newFixedThreadPool(AT_ONCE);
+        try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
+            List<Long> seeds = Sequence.seeds(Integer.getInteger("operatorlib.releases.real", 3));
+            var ports = findFreePorts(seeds.size()).iterator();
+            var runs = new ArrayList<Callable<Optional<String>>>();
+            for (long seed : seeds) {
+                int port = ports.next();
+                runs.add(() -> trials.run(Sequence.seeded(seed), new RealSite(server.api()), "seed" + seed, port)
+                        .map(found -> trials.explain(seed, found) + REPLAY + seed));
+            }
+            for (var result : threads.invokeAll(runs)) {
+                result.get().ifPresent(failures::add);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        assertThat(failures)
+                .withFailMessage(() -> String.join("\n\n", failures))
+                .isEmpty();
+    }
+
+    private static Set<Integer> findFreePorts(int count) throws IOException {
+        var ports = new HashSet<Integer>();
+        while (ports.size() < count) {
+            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                ports.add(socket.getLocalPort());
+            }
+        }
+        return ports;
+    }
+}

@@ -1,0 +1,189 @@
+package io.operatorlib.enginetests.releases;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.operatorlib.enginetests.releases.Release.Version;
+import io.operatorlib.enginetests.releases.Sequence.Move;
+import io.operatorlib.spi.ApiRequest.Method;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** The clients of one resource: a GitOps tool with server-side apply, and a person with kubectl. They keep the {@link Model} current. */
+final class Users {
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+    final Model model;
+    private final Cluster cluster;
+
+    /** The fields in the GitOps tool's manifest. A person who patches a field takes it out of there. */
+    private final Set<Field> applied = EnumSet.noneOf(Field.class);
+
+    /** The fields whose managers the API server confuses. Every apply names them, and only a patch removes them. */
+    private final Set<Field> confused = EnumSet.noneOf(Field.class);
+
+    private String title;
+    private int values;
+
+    Users(Cluster cluster, String name, String title) {
+        this.cluster = cluster;
+        this.model = new Model(name);
+        this.title = title;
+    }
+
+    /** @param versions those through which clients can write */
+    void make(Move move, List<Version> versions) {
+        Version version = move.select(versions);
+        switch (move.verb()) {
+            case APPLY -> apply(version, move.field(), nextValue());
+            case APPLY_WITHOUT -> apply(version, move.field(), "");
+            case PATCH -> patch(version, move.field(), nextValue());
+            case PATCH_AWAY -> patch(version, move.field(), "");
+            case PATCH_EMPTY_LIST -> patch(version, Field.ZONES, "", new JsonArray());
+            case LABEL, LABEL_UNDER_OLDER_CRD ->
+                send(version, Cluster.parse("{metadata: {labels: {team: " + nextValue() + "}}}"));
+            case EDIT_UNDER_OLDER_CRD -> {
+                title = nextValue();
+                send(version, Cluster.parse("{spec: {title: " + title + "}}"));
+            }
+            case EXPORT_AND_APPLY -> applyExport(version, version);
+            case EXPORT_AND_MOVE ->
+                applyExport(version, versions.get(Math.min(versions.indexOf(version) + 1, versions.size() - 1)));
+            case EXPORT_AND_REPLACE -> {
+                JsonObject export = cluster.get(path(version));
+                export.getAsJsonObject("metadata").remove("managedFields");
+                cluster.write(Method.PUT, path(version), export);
+            }
+            default -> throw new IllegalArgumentException(move + " is no move of a user");
+        }
+    }
+
+    /** For an API server without {@link Site#convertsManagedFields}. */
+    void distrustManagersOfRenamedFields(Version version) {
+        version.fields().keySet().stream()
+                .filter(field -> !version.nameOf(field).equals(field.id()))
+                .forEach(confused::add);
+    }
+
+    /** For the time after writes that the API server could not convert to the version of each manager. */
+    void distrustManagers(Version version) {
+        confused.addAll(version.fields().keySet());
+    }
+
+    /** No value occurs twice, so that one that comes back is recognised. */
+    private String nextValue() {
+        return "value" + ++values;
+    }
+
+    /** Sets a field of the manifest, or leaves it out if the value is empty. */
+    void apply(Version version, Field field, String value) {
+        if (value.isEmpty() && confused.contains(field)) {
+            patch(version, field, "");
+        }
+        applied.addAll(confused);
+        applied.removeIf(each -> model.valueOf(each).isEmpty());
+        if (!version.has(field) || !applied.stream().allMatch(version::has)) {
+            return; // the manifest cannot be written in this version
+        }
+        if (!value.isEmpty()) {
+            applied.add(field);
+            model.declare(version, field, value);
+        } else if (applied.remove(field)) {
+            model.declare(version, field, "");
+        }
+        JsonObject manifest = beginManifest(version);
+        applied.forEach(
+                each -> manifest.getAsJsonObject("spec").add(version.nameOf(each), encode(each, model.valueOf(each))));
+        applied.forEach(each -> model.declare(version, each, model.valueOf(each)));
+        cluster.apply(path(version), manifest.toString());
+    }
+
+    /** Sets a field, or removes it if the value is empty. */
+    void patch(Version version, Field field, String value) {
+        patch(version, field, value, value.isEmpty() ? JsonNull.INSTANCE : encode(field, value));
+    }
+
+    private void patch(Version version, Field field, String value, JsonElement json) {
+        if (version.has(field)) {
+            send(version, Cluster.parse("{spec: {" + version.nameOf(field) + ": " + json + "}}"));
+            applied.remove(field);
+            model.declare(version, field, value);
+        }
+    }
+
+    /** Exports the resource in one version, and applies it in another, as kubectl does without {@code --server-side}. */
+    void applyExport(Version from, Version to) {
+        JsonObject export = cluster.get(path(from));
+        JsonObject manifest = beginManifest(to);
+        for (Field field : to.fields().keySet()) {
+            // a default stays out of the manifest, so that nobody has declared it
+            if (model.isShownIn(from, field) && !model.valueOf(field).isEmpty()) {
+                Optional.ofNullable(export.getAsJsonObject("spec").get(from.nameOf(field)))
+                        .ifPresent(value -> manifest.getAsJsonObject("spec").add(to.nameOf(field), value));
+            }
+        }
+        JsonObject annotations = Objects.requireNonNullElseGet(
+                export.getAsJsonObject("metadata").getAsJsonObject("annotations"), JsonObject::new);
+        annotations.remove(LAST_APPLIED);
+        manifest.getAsJsonObject("metadata").add("annotations", annotations);
+        annotations.addProperty(LAST_APPLIED, manifest.toString());
+        send(to, manifest);
+    }
+
+    /** Follows the manual's advice for a field that the hub has gained. */
+    void declareStrandedAgain(Version hub) {
+        for (Field field : model.findStranded()) {
+            String value = model.valueOf(field);
+            patch(hub, field, value.isEmpty() ? "" : nextValue());
+        }
+    }
+
+    /** Notes which of a version's fields Kubernetes has removed under an older CRD. */
+    void notePruned(Version version, Version older) {
+        JsonObject resource = cluster.get(path(version));
+        for (Field field : version.fields().keySet()) {
+            String value = model.valueOf(field);
+            if (!older.has(field)
+                    && !value.isEmpty()
+                    && !value.equals(Cluster.text(resource, "spec", version.nameOf(field)))) {
+                model.pruned.add(field);
+            }
+        }
+    }
+
+    /** Follows the advice of {@code SpecPruned}. */
+    void declarePrunedAgain(Version version) {
+        JsonObject manifest = beginManifest(version);
+        List<Field> fields = model.pruned.stream().filter(version::has).toList();
+        for (Field field : fields) {
+            manifest.getAsJsonObject("spec").add(version.nameOf(field), encode(field, model.valueOf(field)));
+            model.pruned.remove(field);
+            applied.remove(field);
+        }
+        if (!fields.isEmpty()) {
+            send(version, manifest);
+        }
+    }
+
+    private JsonObject beginManifest(Version version) {
+        return Cluster.parse("{apiVersion: '%s', kind: App, metadata: {name: %s}, spec: {title: '%s'}}"
+                .formatted(cluster.apiVersion(version), model.name, title));
+    }
+
+    private static JsonElement encode(Field field, String value) {
+        return JsonParser.parseString(field == Field.ZONES ? "[" + value + "]" : value);
+    }
+
+    private void send(Version version, JsonObject patch) {
+        cluster.write(Method.PATCH, path(version), patch);
+    }
+
+    private String path(Version version) {
+        return cluster.resources(version) + "/" + model.name;
+    }
+}

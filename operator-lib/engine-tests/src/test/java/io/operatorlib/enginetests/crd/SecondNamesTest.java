@@ -38,6 +38,8 @@ class SecondNamesTest {
             @JsonProperty("disk-type") @Rule(FIXED) @MaxLength(63)
             String diskType) {}
 
+    record Port(String name, @JsonProperty("port_number") @Rule(FIXED) int portNumber) {}
+
     record Owner(@Rule(FIXED) String namespace, @Nullable String note) {}
 
     record Spec(
@@ -55,7 +57,7 @@ class SecondNamesTest {
             List<Disk> disks,
 
             @MaxItems(100) Map<String, Disk> spares,
-            @ListMapKeys("name") List<Disk> unbounded) {}
+            @ListMapKeys("name") List<Port> unbounded) {}
 
     private static final Kind<Spec, Void> KIND =
             Kind.of("names.operatorlib.io", "v1", "Database", Spec.class, Void.class);

@@ -16,6 +16,12 @@ final class RejectedValues {
     /** Fields whose values are content, however short. */
     private static final Pattern CONTENT = Pattern.compile("patch|(data|stringData|binaryData)\\[.*|.*\\.value");
 
+    /**
+     * Words in the place of the value: Kubernetes 1.37 shows no value when an object or a list breaks a validation rule. In a value,
+     * a space stands only inside quotes or brackets, or in Go's {@code interface {}}.
+     */
+    private static final Pattern WORDS = Pattern.compile("(\"[^\"\\\\]*+\"|[^\"{\\[ ][^\"{ ]*+) (?!\\{)");
+
     private RejectedValues() {}
 
     /** The message of one cause without its value. */
@@ -26,6 +32,9 @@ final class RejectedValues {
         }
         int end = endOfValue(message, INVALID.length());
         String value = message.substring(INVALID.length(), end);
+        if (WORDS.matcher(value).lookingAt()) {
+            return message;
+        }
         boolean structure = !value.startsWith("\"") && (value.contains("{") || value.contains("["));
         if (structure || value.length() > LONGEST_KEPT || CONTENT.matcher(field).matches()) {
             return "Invalid value" + message.substring(end);

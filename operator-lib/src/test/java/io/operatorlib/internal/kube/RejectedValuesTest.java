@@ -25,6 +25,21 @@ class RejectedValuesTest {
     }
 
     @Test
+    void theMessageOfARuleStaysWholeWhenTheServerShowsNoValue() {
+        for (String rule : List.of(
+                "size 0 needs a volume, ".repeat(5) + "or data is lost: set storage",
+                "items[0] must be one of [a, b]",
+                "\"mode\" must be one of {a, b}",
+                "failed rule: self.a in [1, 2]")) {
+            assertThat(RejectedValues.removed("spec", "Invalid value: " + rule)).isEqualTo("Invalid value: " + rule);
+        }
+        for (String value : List.of("map[string]interface {}{\"a\":\"b c\"}", "[\"b c\"]", "\"b\\\" c\"")) {
+            assertThat(RejectedValues.removed("env.value", "Invalid value: " + value + ": is wrong"))
+                    .isEqualTo("Invalid value: is wrong");
+        }
+    }
+
+    @Test
     void noTextInsideAValueReachesTheMessageOrHidesTheCause() {
         var random = new SplittableRandom(1);
         String alphabet = "\"\\{}[](): a\n";

@@ -112,6 +112,9 @@ public final class StorageMigration {
         while (true) {
             JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
             var manifest = new CrdManifest(live);
+            if (manifest.storage().equals(to) && restoreStoredVersions(key, live)) {
+                continue;
+            }
             boolean complete = manifest.stored().equals(List.of(to));
             if (complete || !manifest.storage().equals(to)) {
                 return tally.report(complete);
@@ -139,6 +142,23 @@ public final class StorageMigration {
                 return tally.report(true);
             }
         }
+    }
+
+    /** Takes back what a failure of the {@link BuiltInMigrator} has claimed. Returns true if the CRD must be read again. */
+    private boolean restoreStoredVersions(ResourceKey key, JsonObject live) throws InterruptedException {
+        Optional<JsonObject> patch = BuiltInMigrator.findRepair(live);
+        if (patch.isEmpty()) {
+            return false;
+        }
+        LOG.warn("a StorageVersionMigration has failed, so every version counts as stored crd={}", key.name());
+        try {
+            requests.send(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch.get(), fieldManager));
+        } catch (ApiException e) {
+            if (!e.conflict()) {
+                throw e;
+            }
+        }
+        return true;
     }
 
     /** The counts of a run. */

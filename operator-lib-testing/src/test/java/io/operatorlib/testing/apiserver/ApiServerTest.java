@@ -316,7 +316,7 @@ class ApiServerTest {
     void anyUserReadsTheVersionAndTheHealthWithoutHttp() {
         KubeApi user = server.as(Caller.user("kim"));
         for (String path : List.of("/version", "/version/")) {
-            assertThat(user.send(ApiRequest.of(Method.GET, path)).text()).contains("\"minor\":\"34\"");
+            assertThat(user.send(ApiRequest.of(Method.GET, path)).text()).contains("\"minor\":\"37\"");
         }
         for (String path : List.of("/healthz", "/livez", "/readyz")) {
             assertThat(user.send(ApiRequest.of(Method.GET, path)).text()).isEqualTo("ok");

@@ -46,6 +46,11 @@ final class InitialObjects {
                 "{'nonResourceURLs':['/.well-known/openid-configuration','/.well-known/openid-configuration/',"
                         + "'/openid/v1/jwks','/openid/v1/jwks/'],'verbs':['get']}",
                 Caller.SERVICE_ACCOUNTS);
+        role(
+                server,
+                "system:cluster-trust-bundle-discovery",
+                "{'apiGroups':['certificates.k8s.io'],'resources':['clustertrustbundles'],'verbs':['get','list','watch']}",
+                Caller.SERVICE_ACCOUNTS);
         post(
                 server,
                 "/api/v1/namespaces/default/services",

@@ -60,8 +60,6 @@ class ExtensionKindsTest {
                 .toList();
         assertThat(BuiltInKinds.all())
                 .filteredOn(kind -> kind.version().equals("v1"))
-                // beta in Kubernetes 1.34, which this server follows
-                .filteredOn(kind -> !kind.kind().startsWith("MutatingAdmissionPolicy"))
                 .isNotEmpty()
                 .allSatisfy(kind ->
                         assertThat(served).contains(kind.plural() + "." + kind.apiVersion() + " " + kind.namespaced()));
@@ -104,7 +102,7 @@ class ExtensionKindsTest {
             assertThat(Json.objects(newer, "spec", "metrics").get(0).toString()).contains("\"averageUtilization\":80");
         }
         assertThat(refused("/apis/autoscaling/v2" + AUTOSCALERS, "{'metadata':{'name':'b'},'spec':{'minReplicas':3}}"))
-                .contains("spec.maxReplicas: Invalid value: 0: must be greater than 0")
+                .contains("spec.maxReplicas: Required value")
                 .contains("spec.scaleTargetRef.kind: Required value");
     }
 

@@ -50,7 +50,7 @@ final class FirstObjects {
                     "conditions": [{"type": "Ready", "status": "True", "reason": "KubeletReady",
                         "message": "pods run as processes of this machine",
                         "lastHeartbeatTime": "%4$s", "lastTransitionTime": "%4$s"}],
-                    "nodeInfo": {"kubeletVersion": "v1.34.0", "containerRuntimeVersion": "processes://1",
+                    "nodeInfo": {"kubeletVersion": "v1.37.0", "containerRuntimeVersion": "processes://1",
                         "operatingSystem": "linux", "architecture": "%2$s", "osImage": "this machine",
                         "kernelVersion": "%3$s", "bootID": "", "machineID": "", "systemUUID": "", "kubeProxyVersion": ""}
                 }}

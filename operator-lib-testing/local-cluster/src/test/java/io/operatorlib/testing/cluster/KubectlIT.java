@@ -34,8 +34,8 @@ class KubectlIT {
     private static Path kubectl() {
         var kubectl = new Kubectl(Programs.kubectl(), Path.of("none"), Path.of(System.getProperty("java.io.tmpdir")));
         Prerequisites.require(
-                kubectl.run("kubectl version --client").text().contains(" " + KubectlSession.KUBECTL),
-                "kubectl " + KubectlSession.KUBECTL + "x");
+                kubectl.run("kubectl version --client").text().contains(" " + KubectlSession.kubectlVersion()),
+                "kubectl " + KubectlSession.kubectlVersion() + "x");
         return kubectl.program();
     }
 

@@ -1,5 +1,8 @@
 package io.operatorlib.testing.contract;
 
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Contract tests for implementations of the Kubernetes API: requests with the recorded responses of a real kube-apiserver. An
  * implementation must give the same responses. Times, UIDs, resource versions and addresses may differ, but must be equal
  * wherever the recorded ones are equal.
+ *
+ * <p>The responses are those of Kubernetes 1.37. A server that reports the version 1.34 must give that version's responses.
  *
  * <p>A subclass provides the API to test. The responses are stored in resources next to this class; a subclass for a real
  * server can record them again.
@@ -96,10 +101,20 @@ public abstract class KubeApiContract {
     @Execution(ExecutionMode.SAME_THREAD)
     Stream<DynamicContainer> answersAsKubernetesDoes() throws IOException {
         var containers = new ArrayList<DynamicContainer>();
+        List<Script.Case> earlier =
+                reportsVersion134() ? read("answers-of-1.34").cases() : List.of();
         for (String name : SCRIPTS) {
-            containers.add(DynamicContainer.dynamicContainer(name, tests(read(name))));
+            containers.add(
+                    DynamicContainer.dynamicContainer(name, tests(read(name).replaceCases(earlier))));
         }
         return containers.stream();
+    }
+
+    private boolean reportsVersion134() {
+        try (ApiResponse version = api().send(ApiRequest.of(ApiRequest.Method.GET, "/version"))) {
+            return version.ok()
+                    && Json.text(Json.parse(version.text()), "gitVersion").startsWith("v1.34.");
+        }
     }
 
     private Stream<DynamicTest> tests(Script script) {

@@ -20,7 +20,12 @@ import java.util.regex.Pattern;
  * @hidden
  */
 public record KubectlSession(String head, List<Step> steps) {
-    /** The version of kubectl that printed the recorded output. Other versions format it differently. */
+    /**
+     * The version of kubectl that printed the sessions of release 0.2.0.
+     *
+     * @deprecated a compiler copies a constant, so it cannot follow the recordings: use {@link #kubectlVersion()}
+     */
+    @Deprecated(since = "0.3.0")
     public static final String KUBECTL = "v1.34.";
 
     /** The name of the session that needs only an API server. */
@@ -61,6 +66,11 @@ public record KubectlSession(String head, List<Step> steps) {
         normal.put(Pattern.compile("[ \\t]+"), " ");
         normal.put(Pattern.compile("(?m) $"), "");
         return normal;
+    }
+
+    /** The beginning of the version of kubectl that printed the recorded output. Other versions format it differently. */
+    public static String kubectlVersion() {
+        return "v1.37.";
     }
 
     /** Reads a recorded session: {@link #SERVER} or {@link #PODS}. */

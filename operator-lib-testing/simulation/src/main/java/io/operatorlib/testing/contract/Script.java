@@ -84,6 +84,13 @@ record Script(String name, List<Case> cases) {
         return new Step(head.substring(0, space), head.substring(space + 1).strip(), body.toString(), code, answer);
     }
 
+    /** This script with the given cases in place of those that have the same sentences. */
+    Script replaceCases(List<Case> others) {
+        var replaced = new ArrayList<>(cases);
+        others.forEach(other -> replaced.replaceAll(one -> one.sentence().equals(other.sentence()) ? other : one));
+        return new Script(name, List.copyOf(replaced));
+    }
+
     /** The text of the file. */
     String text() {
         var text = new StringBuilder();

@@ -114,7 +114,7 @@ class RetiredVersionTest {
     void aVersionThatWasRemovedWithoutAMigrationIsRepairedOnce(CrdPolicy policy) throws InterruptedException {
         deprecate();
         retirement.removeByHand();
-        retirement.checkThatTheManagersAreUnusable();
+        assertThat(retirement.checkThatTheManagersAreUnusable()).isEmpty();
 
         run(retirement.removing().crdPolicy(policy));
 

@@ -150,13 +150,16 @@ record Retirement(KubeClient client, String webhookUrl) {
         client.replace(CRDS, CRD, crd, "administrator");
     }
 
-    void checkThatTheManagersAreUnusable() {
+    /** Returns the managers after an update: Kubernetes 1.34 drops them all, and 1.37 leaves them as they were. */
+    List<JsonObject> checkThatTheManagersAreUnusable() {
         assertThatThrownBy(
                         () -> client.dryRun().apply(V2, key("a"), Json.parse("{metadata: {name: a}}"), "other", false))
                 .hasMessageContaining("500")
                 .hasMessageContaining("request to convert CR to an invalid group/version: " + V1.apiVersion());
         JsonObject updated = client.dryRun().mergePatch(V2, key("a"), Json.parse("{spec: {theme: light}}"), "other");
-        assertThat(Json.list(updated, "metadata", "managedFields")).isEmpty();
+        List<JsonObject> managers = Json.objects(updated, "metadata", "managedFields");
+        assertThat(managers).noneMatch(entry -> Json.text(entry, "manager").equals("other"));
+        return managers;
     }
 
     /** The page is removed only if its manager has kept it. */

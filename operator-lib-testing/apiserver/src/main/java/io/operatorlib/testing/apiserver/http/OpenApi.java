@@ -33,7 +33,7 @@ final class OpenApi {
     private static final String ROOT = "/openapi/v3";
     private static final String V2 = "/openapi/v2";
     private static final String TITLE = "Kubernetes";
-    private static final String VERSION = "v1.34.0+operatorlib";
+    private static final String VERSION = "v1.37.0+operatorlib";
 
     /** The documents for the kinds served at the last request. They are large and change rarely. */
     private volatile @Nullable Documented last;

@@ -24,7 +24,7 @@ final class BuiltInColumns {
             Map.entry("endpointslices.discovery.k8s.io", NetworkColumns.endpointSlices()),
             Map.entry("configmaps", withName(count("Data", "data", "binaryData"), Column.AGE)),
             Map.entry("secrets", withName(text("Type", "type"), count("Data", "data"), Column.AGE)),
-            Map.entry("serviceaccounts", withName(count("Secrets", "secrets"), Column.AGE)),
+            Map.entry("serviceaccounts", withName(Column.AGE)),
             Map.entry("namespaces", withName(text("Status", "status.phase"), Column.AGE)),
             Map.entry("nodes", nodes()),
             Map.entry(
@@ -48,7 +48,7 @@ final class BuiltInColumns {
             Map.entry("clusterroles.rbac.authorization.k8s.io", withName(createdAt())),
             Map.entry("rolebindings.rbac.authorization.k8s.io", bindings()),
             Map.entry("clusterrolebindings.rbac.authorization.k8s.io", bindings()),
-            Map.entry("customresourcedefinitions.apiextensions.k8s.io", withName(createdAt())),
+            Map.entry("customresourcedefinitions.apiextensions.k8s.io", definitions()),
             Map.entry(
                     "priorityclasses.scheduling.k8s.io",
                     withName(
@@ -91,6 +91,27 @@ final class BuiltInColumns {
                 "Created At",
                 0,
                 each -> each.at("metadata.creationTimestamp").json());
+    }
+
+    private static List<Column> definitions() {
+        return withName(
+                text("Scope", "spec.scope"),
+                Column.text("Versions", BuiltInColumns::servedVersions),
+                createdAt(),
+                text("Group", "spec.group").wide(),
+                text("Kind", "spec.names.kind").wide(),
+                Column.text("ShortNames", crd -> crd.joined("spec.names.shortNames", View::text))
+                        .wide(),
+                Column.flag("Established", crd -> crd.conditionTrue("Established"))
+                        .wide());
+    }
+
+    private static String servedVersions(View crd) {
+        return crd.list("spec.versions").stream()
+                .filter(version -> version.flag("served"))
+                .map(version -> version.text("name") + (version.flag("storage") ? "(storage)" : ""))
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 
     /** Used and allowed amount of each resource: either all limits or everything else. */

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Our rules say what a real kube-apiserver 1.34 said of the same objects; its answers are in the files. */
+/**
+ * Our rules say what a real kube-apiserver 1.37 said of the same objects; its answers are in the files. The answer to "service: name"
+ * is that of 1.34: this server still refuses a name that begins with a digit.
+ */
 final class RecordedAnswersTest {
     /** The server's own doing, not a matter of rules: names in URLs, versions in bodies, generated names. */
     private static final Set<String> OTHERS =

@@ -21,7 +21,7 @@ final class AccessRules {
             JsonObject rule = rules.get(i);
             Path at = Path.of("rules").index(i);
             if (Json.array(rule, "verbs").isEmpty()) {
-                checks.required(at.child("verbs"), "verbs must contain at least one value");
+                checks.required(at.child("verbs"), "");
             }
             boolean urls = !Json.array(rule, "nonResourceURLs").isEmpty();
             boolean resources = !Json.array(rule, "apiGroups").isEmpty()
@@ -85,7 +85,7 @@ final class AccessRules {
     static void bindingUpdate(Checks checks, JsonObject binding, JsonObject old) {
         JsonObject role = Json.object(binding, "roleRef");
         if (!role.equals(Json.object(old, "roleRef"))) {
-            checks.add(Causes.invalidAs("roleRef", GoStructs.roleRef(role), "cannot change roleRef"));
+            checks.add(Causes.invalidAs("roleRef", GoStructs.roleRef(role), "field is immutable"));
         }
     }
 }

@@ -143,7 +143,7 @@ final class BuiltInDefaults {
 
     private static void statefulSet(JsonObject spec) {
         template(spec);
-        rolling(Json.object(spec, "updateStrategy"), "{\"partition\":0}");
+        rolling(Json.object(spec, "updateStrategy"), "{\"partition\":0,\"maxUnavailable\":1}");
         for (JsonObject claim : Json.objects(spec, "volumeClaimTemplates")) {
             addIfAbsent(claim, "kind", "\"PersistentVolumeClaim\"");
             addIfAbsent(claim, "apiVersion", "\"v1\"");
@@ -282,6 +282,9 @@ final class BuiltInDefaults {
                     "FlowSchema",
                     "PriorityLevelConfiguration",
                     "ServiceCIDR",
+                    "StorageVersionMigration",
+                    "PodCertificateRequest",
+                    "DeviceTaintRule",
                     "ValidatingAdmissionPolicy",
                     "ResourceClaim" -> status(object, "{}");
             case "ReplicaSet", "ReplicationController" -> status(object, "{\"replicas\":0}");

@@ -38,6 +38,11 @@ public final class BuiltInRules implements KindRules {
             "ValidatingWebhookConfiguration",
             "ValidatingAdmissionPolicy",
             "ValidatingAdmissionPolicyBinding",
+            "MutatingAdmissionPolicy",
+            "MutatingAdmissionPolicyBinding",
+            "StorageVersionMigration",
+            "ClusterTrustBundle",
+            "DeviceTaintRule",
             "FlowSchema",
             "PriorityLevelConfiguration",
             "ComponentStatus",
@@ -88,6 +93,9 @@ public final class BuiltInRules implements KindRules {
         }
         return switch (kind) {
             case "Namespace" -> Names.Form.LABEL;
+            // the name of a signer's bundle has colons
+            case "ClusterTrustBundle" -> Names.Form.PATH_SEGMENT;
+            // Kubernetes 1.37 also allows a digit at the start, which older supported versions refuse
             case "Service" -> Names.Form.LABEL_1035;
             default -> Names.Form.SUBDOMAIN;
         };

@@ -131,7 +131,9 @@ final class ContainerRules {
         }
         if (source.isEmpty()) {
             checks.invalid(
-                    at, "", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
+                    at,
+                    "",
+                    "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`");
         } else if (!Json.string(variable, "value").isEmpty()) {
             checks.invalid(at, "", "may not be specified when `value` is not empty");
         } else if (source.size() > 1) {

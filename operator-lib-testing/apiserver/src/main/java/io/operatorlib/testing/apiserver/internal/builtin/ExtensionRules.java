@@ -124,7 +124,9 @@ final class ExtensionRules {
         if (least < 1) {
             checks.invalid(SPEC.child("minReplicas"), spec.get("minReplicas"), "must be greater than or equal to 1");
         }
-        if (most < 1) {
+        if (most == 0) {
+            checks.required(SPEC.child("maxReplicas"), "");
+        } else if (most < 0) {
             checks.invalid(SPEC.child("maxReplicas"), shown, "must be greater than 0");
         }
         if (most < least) {
@@ -215,6 +217,8 @@ final class ExtensionRules {
 
     static void runtimeClass(Checks checks, JsonObject runtime) {
         String handler = Json.string(runtime, "handler");
-        checks.invalid(Path.of("handler"), handler, Names.label(handler));
+        if (checks.present(runtime, "handler", Path.ROOT)) {
+            checks.invalid(Path.of("handler"), handler, Names.label(handler));
+        }
     }
 }

@@ -134,7 +134,7 @@ final class ServiceRules {
             Path at = Path.of("endpoints").index(i).child("addresses");
             List<String> addresses = Json.strings(endpoints.get(i), "addresses");
             if (addresses.isEmpty()) {
-                checks.required(at, "must contain at least 1 address");
+                checks.required(at, "");
             }
             for (int j = 0; j < addresses.size() && type.startsWith("IP"); j++) {
                 checks.ip(addresses.get(j), at.index(j));

@@ -136,10 +136,10 @@ final class StorageRules {
 
     static void storageClassUpdate(Checks checks, JsonObject object, JsonObject old) {
         if (!Json.object(object, "parameters").equals(Json.object(old, "parameters"))) {
-            checks.forbidden(Path.of("parameters"), "updates to parameters are forbidden.");
+            checks.invalid(Path.of("parameters"), JsonNull.INSTANCE, "field is immutable");
         }
         if (!Json.string(object, "provisioner").equals(Json.string(old, "provisioner"))) {
-            checks.forbidden(Path.of("provisioner"), "updates to provisioner are forbidden.");
+            checks.invalid(Path.of("provisioner"), JsonNull.INSTANCE, "field is immutable");
         }
         for (String field : List.of("reclaimPolicy", "volumeBindingMode")) {
             if (!Json.string(object, field).equals(Json.string(old, field))) {

@@ -9,12 +9,14 @@ import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
+import io.operatorlib.testing.apiserver.internal.schema.Go;
 import io.operatorlib.testing.apiserver.internal.schema.GoStructs;
 import io.operatorlib.testing.apiserver.internal.schema.MetadataRules;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Validates Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs and CronJobs. */
@@ -22,14 +24,8 @@ final class WorkloadRules {
     private static final Path SPEC = Path.of("spec");
     private static final Path TEMPLATE = SPEC.child("template");
 
-    private static final Set<String> STATEFUL_SET_MUTABLE = Set.of(
-            "replicas",
-            "ordinals",
-            "template",
-            "updateStrategy",
-            "revisionHistoryLimit",
-            "persistentVolumeClaimRetentionPolicy",
-            "minReadySeconds");
+    private static final List<String> STATEFUL_SET_IMMUTABLE =
+            List.of("selector", "volumeClaimTemplates", "serviceName", "podManagementPolicy");
 
     /** The names of its Jobs have eleven more characters, and must fit into a label. */
     private static final int LONGEST_CRON_JOB_NAME = 52;
@@ -191,18 +187,13 @@ final class WorkloadRules {
 
     static void update(Checks checks, String kind, JsonObject spec, JsonObject old) {
         if (kind.equals("StatefulSet")) {
-            JsonObject after = spec.deepCopy();
-            JsonObject before = old.deepCopy();
-            STATEFUL_SET_MUTABLE.forEach(field -> {
-                after.remove(field);
-                before.remove(field);
-            });
-            if (!after.equals(before)) {
-                checks.forbidden(
-                        SPEC,
-                        "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
-                                + " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and"
-                                + " 'minReadySeconds' are forbidden");
+            for (String field : STATEFUL_SET_IMMUTABLE) {
+                if (!Objects.equals(spec.get(field), old.get(field))) {
+                    String shown = field.equals("volumeClaimTemplates")
+                            ? GoStructs.claims(Json.objects(spec, field))
+                            : Go.value(spec.get(field));
+                    checks.add(Causes.invalidAs("spec." + field, shown, "field is immutable"));
+                }
             }
         } else if (!Json.object(spec, "selector").equals(Json.object(old, "selector"))) {
             checks.invalid(SPEC.child("selector"), spec.get("selector"), "field is immutable");

@@ -160,12 +160,21 @@ public final class CelRule {
         return usesOldSelf;
     }
 
-    /** The error message; empty if the value satisfies the rule. */
-    Optional<String> violation(Map<String, Object> variables) {
+    /**
+     * Why a value does not satisfy a rule.
+     *
+     * @param evaluated false if the evaluation has failed
+     */
+    record Violation(String message, boolean evaluated) {}
+
+    /** Empty if the value satisfies the rule. */
+    Optional<Violation> violation(Map<String, Object> variables) {
         try {
-            return Boolean.TRUE.equals(program.eval(variables)) ? Optional.empty() : Optional.of(message(variables));
+            return Boolean.TRUE.equals(program.eval(variables))
+                    ? Optional.empty()
+                    : Optional.of(new Violation(message(variables), true));
         } catch (CelEvaluationException e) {
-            return Optional.of(failure(e));
+            return Optional.of(new Violation(failure(e), false));
         }
     }
 

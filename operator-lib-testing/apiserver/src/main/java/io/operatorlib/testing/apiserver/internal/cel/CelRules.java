@@ -7,6 +7,8 @@ import com.google.gson.JsonPrimitive;
 import dev.cel.common.types.CelType;
 import dev.cel.compiler.CelCompiler;
 import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.schema.Causes;
+import io.operatorlib.testing.apiserver.internal.schema.Go;
 import io.operatorlib.testing.apiserver.internal.schema.OldItems;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
 import io.operatorlib.testing.apiserver.internal.schema.Schema;
@@ -220,23 +222,26 @@ public final class CelRules {
             } else if (oldSelf != null) {
                 variables.put("oldSelf", oldSelf);
             }
-            Optional<String> violation = rule.violation(variables);
+            Optional<CelRule.Violation> violation = rule.violation(variables);
             if (violation.isPresent() && (rule.usesOldSelf() || !unchanged)) {
-                causes.add(cause(rule.rule(), path, violation.get()));
+                causes.add(cause(rule.rule(), path, value, violation.get()));
             }
         }
     }
 
-    private Cause cause(Rule rule, Path path, String message) {
+    private Cause cause(Rule rule, Path path, JsonElement value, CelRule.Violation violation) {
         String at = path.isRoot() && rule.fieldPath().isEmpty()
                 ? "<nil>"
                 : path + (path.isRoot() ? rule.fieldPath().replaceFirst("^\\.", "") : rule.fieldPath());
-        var type = new JsonPrimitive(schema.type());
+        String message = violation.message();
+        JsonElement rejected = violation.evaluated() ? value : new JsonPrimitive(schema.type());
+        // objects and lists are not shown
+        String shown = rejected.isJsonPrimitive() ? ": " + Go.value(rejected) : "";
         return switch (rule.reason()) {
             case "FieldValueForbidden" -> Cause.forbidden(at, message);
             case "FieldValueRequired" -> Cause.required(at, message);
-            case "FieldValueDuplicate" -> Cause.duplicate(at, type);
-            default -> Cause.invalid(at, type, message);
+            case "FieldValueDuplicate" -> Causes.of("FieldValueDuplicate", "Duplicate value" + shown, at, "");
+            default -> Causes.of("FieldValueInvalid", "Invalid value" + shown, at, message);
         };
     }
 }

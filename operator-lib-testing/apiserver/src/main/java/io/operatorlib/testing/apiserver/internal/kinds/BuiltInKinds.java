@@ -104,6 +104,15 @@ final class BuiltInKinds {
         global(admission, "v1", "ValidatingWebhookConfiguration", "validatingwebhookconfigurations", List.of());
         global(admission, "v1", "ValidatingAdmissionPolicy", "validatingadmissionpolicies", List.of(), STATUS);
         global(admission, "v1", "ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings", List.of());
+        global(admission, "v1", "MutatingAdmissionPolicy", "mutatingadmissionpolicies", List.of());
+        global(admission, "v1", "MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings", List.of());
+        global(
+                "storagemigration.k8s.io",
+                "v1",
+                "StorageVersionMigration",
+                "storageversionmigrations",
+                List.of(),
+                STATUS);
         global("apiregistration.k8s.io", "v1", "APIService", "apiservices", List.of(), STATUS);
         String flow = "flowcontrol.apiserver.k8s.io";
         global(flow, "v1", "FlowSchema", "flowschemas", List.of(), STATUS);
@@ -116,6 +125,8 @@ final class BuiltInKinds {
                 List.of("csr"),
                 STATUS,
                 "approval");
+        global("certificates.k8s.io", "v1", "ClusterTrustBundle", "clustertrustbundles", List.of());
+        local("certificates.k8s.io", "v1", "PodCertificateRequest", "podcertificaterequests", List.of(), STATUS);
     }
 
     private void storage() {
@@ -131,6 +142,7 @@ final class BuiltInKinds {
     private void devices() {
         String group = "resource.k8s.io";
         global(group, "v1", "DeviceClass", "deviceclasses", List.of());
+        global(group, "v1", "DeviceTaintRule", "devicetaintrules", List.of(), STATUS);
         local(group, "v1", "ResourceClaim", "resourceclaims", List.of(), STATUS);
         local(group, "v1", "ResourceClaimTemplate", "resourceclaimtemplates", List.of());
         global(group, "v1", "ResourceSlice", "resourceslices", List.of());
@@ -201,6 +213,8 @@ final class BuiltInKinds {
                     "APIService",
                     "MutatingWebhookConfiguration",
                     "ValidatingWebhookConfiguration",
+                    "MutatingAdmissionPolicy",
+                    "MutatingAdmissionPolicyBinding",
                     "ValidatingAdmissionPolicy",
                     "ValidatingAdmissionPolicyBinding" -> List.of("api-extensions");
             default -> List.of();

@@ -259,8 +259,8 @@ public record Discovery(List<ServedKind> kinds) {
     public static JsonObject version() {
         JsonObject version = new JsonObject();
         version.addProperty("major", "1");
-        version.addProperty("minor", "34");
-        version.addProperty("gitVersion", "v1.34.0+operatorlib");
+        version.addProperty("minor", "37");
+        version.addProperty("gitVersion", "v1.37.0+operatorlib");
         version.addProperty("gitCommit", "");
         version.addProperty("gitTreeState", "");
         version.addProperty("buildDate", "");

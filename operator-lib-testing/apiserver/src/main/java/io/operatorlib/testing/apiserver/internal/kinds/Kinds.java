@@ -1,10 +1,13 @@
 package io.operatorlib.testing.apiserver.internal.kinds;
 
+import com.google.common.base.Suppliers;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.Webhooks;
 import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.schema.Decoded;
+import io.operatorlib.testing.apiserver.schema.KindRules;
 import io.operatorlib.testing.apiserver.schema.RuleBook;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +103,9 @@ public final class Kinds {
         for (JsonElement version : Json.array(spec, "versions")) {
             known.add(Json.string(spec, "group") + "/" + Json.string(version.getAsJsonObject(), "name"));
         }
-        var conversion = new ObjectVersions(known, Json.object(spec, "conversion"), webhooks);
+        Supplier<KindRules> storage = Suppliers.memoize(() -> rules.custom(definition, storageVersion(spec)));
+        var conversion = new ObjectVersions(
+                known, Json.object(spec, "conversion"), webhooks, object -> prune(storage.get(), object));
         var versions = new ArrayList<ServedKind>();
         for (JsonElement element : Json.array(spec, "versions")) {
             JsonObject version = element.getAsJsonObject();
@@ -125,6 +130,12 @@ public final class Kinds {
                     rules.custom(definition, name)));
         }
         return List.copyOf(versions);
+    }
+
+    private static JsonObject prune(KindRules rules, JsonObject object) {
+        return rules.decode(object) instanceof Decoded.Read read
+                ? Json.with(read.object(), "metadata", object.get("metadata"))
+                : object;
     }
 
     private static String storageVersion(JsonObject spec) {

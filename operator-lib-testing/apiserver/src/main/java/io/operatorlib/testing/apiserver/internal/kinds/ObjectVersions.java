@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts the objects of one definition between its versions, by the conversion webhook or by changing {@code
@@ -29,22 +30,26 @@ public final class ObjectVersions {
     private final Set<String> known;
     private final JsonObject conversion;
     private final Supplier<Webhooks> webhooks;
+    private final UnaryOperator<JsonObject> pruning;
 
     /**
      * Creates the converter of one definition.
      *
      * @param known the versions of the definition, each with its group; objects in other versions cannot be read
      * @param conversion its {@code spec.conversion}; empty for none
+     * @param pruning removes the fields that the storage version lacks
      */
-    ObjectVersions(Set<String> known, JsonObject conversion, Supplier<Webhooks> webhooks) {
+    ObjectVersions(
+            Set<String> known, JsonObject conversion, Supplier<Webhooks> webhooks, UnaryOperator<JsonObject> pruning) {
         this.known = known;
         this.conversion = conversion;
         this.webhooks = webhooks;
+        this.pruning = pruning;
     }
 
     /** The converter of a kind with a single version. */
     static ObjectVersions alike() {
-        return new ObjectVersions(Set.of(), new JsonObject(), () -> Webhooks.NONE);
+        return new ObjectVersions(Set.of(), new JsonObject(), () -> Webhooks.NONE, UnaryOperator.identity());
     }
 
     /** Tells whether the definition has a version, served or not. */
@@ -83,6 +88,13 @@ public final class ObjectVersions {
             converted.add(has(apiVersion, object) ? object : checked(object, answer.get(next++), apiVersion, failure));
         }
         return converted;
+    }
+
+    /** Converts an object to the storage version. It loses the fields that the schema of that version lacks. */
+    JsonObject convertForStorage(String apiVersion, String kind, JsonObject object) {
+        return has(apiVersion, object)
+                ? object
+                : pruning.apply(convert(apiVersion, kind, List.of(object)).get(0));
     }
 
     private static boolean has(String apiVersion, JsonObject object) {

@@ -54,9 +54,7 @@ public final class Versions {
             return ordered(kind.apiVersion(), kind.kind(), served);
         }
         String version = kind.group() + "/" + kind.storageVersion();
-        JsonObject converted =
-                kind.versions().convert(version, kind.kind(), List.of(served)).get(0);
-        return ordered(version, kind.kind(), converted);
+        return ordered(version, kind.kind(), kind.versions().convertForStorage(version, kind.kind(), served));
     }
 
     private static JsonObject ordered(String apiVersion, String kind, JsonObject object) {

@@ -19,12 +19,16 @@ public final class GoStructs {
     private GoStructs() {}
 
     private static String struct(JsonObject object, String... fields) {
+        return WITH_NULLS.toJson(toStruct(object, fields));
+    }
+
+    private static JsonObject toStruct(JsonObject object, String... fields) {
         var struct = new JsonObject();
         for (String field : fields) {
             JsonElement value = object.get(field);
             struct.add(goName(field), value == null ? JsonNull.INSTANCE : value);
         }
-        return WITH_NULLS.toJson(struct);
+        return struct;
     }
 
     private static String goName(String field) {
@@ -58,6 +62,44 @@ public final class GoStructs {
 
     public static String disruptionBudget(JsonObject spec) {
         return struct(spec, "minAvailable", "selector", "maxUnavailable", "unhealthyPodEvictionPolicy");
+    }
+
+    public static String claims(List<JsonObject> claims) {
+        var shown = new JsonArray();
+        for (JsonObject claim : claims) {
+            JsonObject spec = Json.object(claim, "spec").deepCopy();
+            spec.add("resources", toStruct(Json.object(spec, "resources"), "limits", "requests"));
+            spec.addProperty("volumeName", Json.string(spec, "volumeName"));
+            JsonObject struct = Json.object(claim, "metadata").deepCopy();
+            struct.add(
+                    "Spec",
+                    toStruct(
+                            spec,
+                            "accessModes",
+                            "selector",
+                            "resources",
+                            "volumeName",
+                            "storageClassName",
+                            "volumeMode",
+                            "dataSource",
+                            "dataSourceRef",
+                            "volumeAttributesClassName"));
+            struct.add(
+                    "Status",
+                    toStruct(
+                            Json.object(claim, "status"),
+                            "phase",
+                            "accessModes",
+                            "capacity",
+                            "conditions",
+                            "allocatedResources",
+                            "allocatedResourceStatuses",
+                            "currentVolumeAttributesClassName",
+                            "modifyVolumeStatus",
+                            "healthStatus"));
+            shown.add(struct);
+        }
+        return WITH_NULLS.toJson(shown);
     }
 
     public static String roleRef(JsonObject reference) {

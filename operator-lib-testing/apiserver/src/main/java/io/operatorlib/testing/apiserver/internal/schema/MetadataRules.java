@@ -136,26 +136,27 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
 
     private static void owners(List<Cause> causes, JsonObject metadata, Path path) {
         String controller = "";
-        for (JsonObject owner : Json.objects(metadata, "ownerReferences")) {
+        List<JsonObject> owners = Json.objects(metadata, "ownerReferences");
+        for (int i = 0; i < owners.size(); i++) {
+            JsonObject owner = owners.get(i);
             String apiVersion = Json.string(owner, "apiVersion");
-            if (apiVersion.isEmpty()) {
-                causes.add(Cause.invalid(path.child("apiVersion").toString(), "", "version must not be empty"));
-            }
-            for (String field : List.of("kind", "name", "uid")) {
+            for (String field : List.of("apiVersion", "kind", "name", "uid")) {
                 if (Json.string(owner, field).isEmpty()) {
-                    causes.add(Cause.invalid(path.child(field).toString(), "", "must not be empty"));
+                    causes.add(Cause.required(path.index(i).child(field).toString(), "must not be empty"));
                 }
             }
             if (apiVersion.equals("v1") && Json.string(owner, "kind").equals("Event")) {
                 causes.add(Causes.invalidAs(
-                        path.toString(), GoStructs.owner(owner), "/v1, Kind=Event is disallowed from being an owner"));
+                        path.index(i).toString(),
+                        GoStructs.owner(owner),
+                        "/v1, Kind=Event is disallowed from being an owner"));
             }
             if (Json.flag(owner, "controller")) {
                 String name = Json.string(owner, "kind") + "/" + Json.string(owner, "name");
                 if (!controller.isEmpty()) {
                     causes.add(Causes.invalidAs(
                             path.toString(),
-                            GoStructs.owners(Json.objects(metadata, "ownerReferences")),
+                            GoStructs.owners(owners),
                             "Only one reference can have Controller set to true. Found \"true\" in references for "
                                     + controller + " and " + name));
                 }

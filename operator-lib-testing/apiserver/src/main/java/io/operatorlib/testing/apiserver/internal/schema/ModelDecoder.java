@@ -256,7 +256,9 @@ public final class ModelDecoder {
             default -> actual;
         };
         String struct = owner.extensions().model();
-        refuse("json: cannot unmarshal " + what + " into Go struct field " + goName(struct) + "." + where + " of type "
+        // Go also names the struct that a probe embeds
+        String field = where.replaceFirst("Probe\\.(?=exec|httpGet|tcpSocket|grpc)", "Probe.ProbeHandler.");
+        refuse("json: cannot unmarshal " + what + " into Go struct field " + goName(struct) + "." + field + " of type "
                 + goType);
         return null;
     }

@@ -62,6 +62,11 @@ public final class ModelSchemas {
             case "events.k8s.io/Event" -> "EventsV1Event";
             case "authentication.k8s.io/TokenRequest" -> "AuthenticationV1TokenRequest";
             case "resource.k8s.io/ResourceClaim" -> "ResourceV1ResourceClaim";
+            // client-java has only the last beta versions of these
+            case "certificates.k8s.io/ClusterTrustBundle",
+                    "certificates.k8s.io/PodCertificateRequest",
+                    "storagemigration.k8s.io/StorageVersionMigration" -> "V1beta1" + kind;
+            case "resource.k8s.io/DeviceTaintRule" -> "V1beta2" + kind;
             default -> version.toUpperCase(java.util.Locale.ROOT) + kind;
         };
         try {
@@ -73,8 +78,7 @@ public final class ModelSchemas {
 
     /** The Go name of a type: the class name without its version. */
     static String typeName(Class<?> model) {
-        String name = model.getSimpleName();
-        return name.matches("V[0-9].*") ? name.substring(2) : name;
+        return model.getSimpleName().replaceFirst("^V[0-9](beta[0-9])?", "");
     }
 
     private Map<String, Schema> fields(Class<?> model) {

@@ -106,6 +106,7 @@ final class ModelTables {
             NamedRuleWithOperations.scope "*"
             AdmissionregistrationV1ServiceReference.port 443
             ApiregistrationV1ServiceReference.port 443
+            MutatingAdmissionPolicySpec.failurePolicy "Fail"
             ValidatingAdmissionPolicySpec.failurePolicy "Fail"
             MatchResources.matchPolicy "Equivalent"
             MatchResources.namespaceSelector {}
@@ -133,6 +134,7 @@ final class ModelTables {
             CSIDriverSpec.volumeLifecycleModes ["Persistent"]
             CSIDriverSpec.requiresRepublish false
             CSIDriverSpec.seLinuxMount false
+            CSIDriverSpec.preventPodSchedulingIfMissing false
             """);
 
     /** Keys of list maps by type and field, followed by the merge key of strategic merge patches if it differs. */
@@ -144,6 +146,10 @@ final class ModelTables {
             ValidatingAdmissionPolicySpec.matchConditions name
             ValidatingAdmissionPolicySpec.variables name
             ValidatingAdmissionPolicyStatus.conditions type -
+            MutatingAdmissionPolicySpec.matchConditions name
+            StorageVersionMigrationStatus.conditions type
+            PodCertificateRequestStatus.conditions type
+            DeviceTaintRuleStatus.conditions type
             APIServiceStatus.conditions type
             CertificateSigningRequestStatus.conditions type -
             CustomResourceDefinitionStatus.conditions type -

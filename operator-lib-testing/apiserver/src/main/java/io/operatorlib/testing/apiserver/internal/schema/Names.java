@@ -45,7 +45,7 @@ public final class Names {
             return switch (this) {
                 case SUBDOMAIN -> subdomain(name);
                 case LABEL -> label(name);
-                case LABEL_1035 -> label1035(name);
+                case LABEL_1035 -> IS_LABEL.matches(name) ? label1035(name) : label(name);
                 case PATH_SEGMENT -> pathSegment(name);
             };
         }
@@ -111,7 +111,7 @@ public final class Names {
         List<String> errors = new ArrayList<>();
         String[] parts = name.split("/", -1);
         if (parts.length > 2) {
-            errors.add("a qualified name " + qualifiedError()
+            errors.add("a valid label key " + qualifiedError()
                     + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
             return errors;
         }
@@ -126,7 +126,7 @@ public final class Names {
         if (last.isEmpty()) {
             errors.add("name part must be non-empty");
         } else if (last.length() > LABEL_LENGTH) {
-            errors.add("name part must be no more than " + LABEL_LENGTH + " characters");
+            errors.add("name part must be no more than " + LABEL_LENGTH + " bytes");
         }
         if (!IS_QUALIFIED.matches(last)) {
             errors.add("name part " + qualifiedError());
@@ -141,7 +141,10 @@ public final class Names {
     }
 
     public static List<String> labelValue(String value) {
-        var errors = tooLong(value, LABEL_LENGTH);
+        List<String> errors = new ArrayList<>();
+        if (value.length() > LABEL_LENGTH) {
+            errors.add("must be no more than " + LABEL_LENGTH + " bytes");
+        }
         if (!value.isEmpty() && !IS_QUALIFIED.matches(value)) {
             errors.add("a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or"
                     + " '.', and must start and end with an alphanumeric character"

@@ -94,6 +94,20 @@ public final class SchemaValidator {
                 || (type.equals("integer") && expected.equals("number"))
                 || (type.equals("number") && expected.contains("integer") && isWhole(value));
         boolean textual = type.equals("string") || type.equals("array");
+        if (!matches
+                && !textual
+                && expected.equals("integer")
+                && schema.format().matches("int32|int64")) {
+            boolean fraction = type.equals("number");
+            found.add(typeCause(path, schema.format(), fraction ? "float64" : ""));
+            if (fraction) {
+                found.add(Cause.invalid(
+                        "<nil>",
+                        "",
+                        "Checked value must be of type integer with format " + schema.format() + " in " + path));
+            }
+            return;
+        }
         String format = Formats.known(schema.format()) ? schema.format() : "";
         if (!textual && !format.isEmpty() && !matches) {
             String actual = type.equals("integer") ? "int64" : type.equals("number") ? "double" : "";

@@ -159,7 +159,7 @@ final class BodyParser {
         try {
             return Json.parse(call.request().body()).value();
         } catch (Json.MalformedException e) {
-            throw ApiError.badRequest("error decoding patch: " + e.getMessage());
+            throw ApiError.badRequest("invalid JSON patch");
         }
     }
 

@@ -54,7 +54,8 @@ final class Ownership {
         }
         JsonArray known = readManagedFields(before, next);
         if (removedVersion(kind, known).isPresent()) {
-            return withManagers(next, new JsonArray()); // an update succeeds without them
+            // as in Kubernetes 1.34, which operators must still survive; 1.37 keeps the old entries
+            return withManagers(next, new JsonArray());
         }
         FieldSets.Difference difference = difference(kind, before, next, writer.subresource());
         if (difference.changed().empty() && difference.removed().empty()) {
@@ -94,7 +95,7 @@ final class Ownership {
     /** Drops fields that the main resource, or the status subresource, does not accept from a writer. */
     private static FieldSet keepAcceptedFields(ServedKind kind, FieldSet set, String subresource) {
         if (subresource.equals("status")) {
-            return set.without("f:spec");
+            return (kind.custom() ? set.without("f:metadata") : set).without("f:spec");
         }
         return subresource.isEmpty() && kind.subresources().contains("status") ? set.without("f:status") : set;
     }

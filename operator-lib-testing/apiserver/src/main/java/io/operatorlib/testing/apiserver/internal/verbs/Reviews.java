@@ -62,7 +62,7 @@ final class Reviews {
                     "",
                     "",
                     List.of(Cause.invalid(
-                            "spec.resourceAttributes",
+                            "spec",
                             JsonNull.INSTANCE,
                             "exactly one of nonResourceAttributes or resourceAttributes must be specified")));
         }

@@ -14,7 +14,6 @@ import io.operatorlib.testing.apiserver.internal.store.ChangeListener;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.schema.Cause;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -170,7 +169,7 @@ final class Writes {
             case "binding" -> List.of();
             default -> kind.rules().update(next, before);
         };
-        refuse(kind, before, metadataTwice(causes));
+        refuse(kind, before, causes);
         if (kind.resource().equals("persistentvolumeclaims")) {
             ClaimResize.check(
                     next,
@@ -180,21 +179,6 @@ final class Writes {
         }
         admission.check(next, before);
         return next;
-    }
-
-    /** A real server validates metadata twice, so its errors appear twice. */
-    private static List<Cause> metadataTwice(List<Cause> causes) {
-        if (causes.isEmpty()) {
-            return causes;
-        }
-        var all = new ArrayList<Cause>();
-        for (Cause cause : causes) {
-            if (cause.field().startsWith("metadata.")) {
-                all.add(cause);
-            }
-        }
-        all.addAll(causes);
-        return all;
     }
 
     private void checkVersion(ServedKind kind, Stored old, JsonObject wanted, boolean required) {

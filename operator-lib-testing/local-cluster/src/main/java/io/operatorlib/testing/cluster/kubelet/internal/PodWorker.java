@@ -316,8 +316,8 @@ public final class PodWorker {
             events.emit(
                     pod, false, KUBELET, "Pulled", "Container image \"" + imageName + "\" already present on machine");
             starter.start(pod, slot, image.get(), now);
-            events.emit(pod, false, KUBELET, "Created", "Created container: " + slot.name());
-            events.emit(pod, false, KUBELET, "Started", "Started container " + slot.name());
+            events.emit(pod, false, KUBELET, "Created", "Container created");
+            events.emit(pod, false, KUBELET, "Started", "Container started");
             probe(slot, now);
         } catch (ContainerException e) {
             boolean mount = e.reason().equals("FailedMount");

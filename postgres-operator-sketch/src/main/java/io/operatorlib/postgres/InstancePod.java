@@ -54,6 +54,9 @@ final class InstancePod {
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
+    /** The annotation with the default image of an earlier release, which a pod ran until the spec named another. */
+    private static final String FORMER_DEFAULT = PostgresCluster.GROUP + "/default-image";
+
     private InstancePod() {}
 
     static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, PostgresSpec.Storage storage) {
@@ -84,16 +87,29 @@ final class InstancePod {
 
     /**
      * Without an image in the template, that of the instances that have none in theirs. Each release of the operator has another
-     * default, which the nodes may lack. If the instances differ, an image that runs is preferred.
+     * default, which the nodes may lack. If the instances differ, an image that runs is preferred. If all have changed, as a
+     * single instance has after a typo, it is the image that they had before.
      */
     private static String chooseImage(Observed<?, ?> seen, PodTemplate template) {
         return Optional.ofNullable(template.image())
                 .or(() -> seen.owned(V1Pod.class).stream()
-                        .filter(pod ->
-                                PodTemplate.read(pod).map(PodTemplate::image).isEmpty())
+                        .filter(InstancePod::hasDefaultImage)
                         .max(Comparator.comparing(Pods::isReady))
                         .map(pod -> container(pod).getImage()))
+                .or(() -> seen.owned(V1Pod.class).stream()
+                        .flatMap(pod -> readFormerDefault(pod).stream())
+                        .findFirst())
                 .orElse(ClusterSpec.IMAGE);
+    }
+
+    private static boolean hasDefaultImage(V1Pod pod) {
+        return PodTemplate.read(pod).map(PodTemplate::image).isEmpty();
+    }
+
+    private static Optional<String> readFormerDefault(V1Pod pod) {
+        return Optional.ofNullable(pod.getMetadata())
+                .map(V1ObjectMeta::getAnnotations)
+                .map(annotations -> annotations.get(FORMER_DEFAULT));
     }
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */
@@ -109,6 +125,9 @@ final class InstancePod {
         var annotations = new HashMap<String, @Nullable Object>();
         annotations.put(PodTemplate.ANNOTATION, template.json());
         annotations.put(PodState.REPLACED, restarts ? PodState.container(pod).orElse(null) : null);
+        if (hasDefaultImage(pod) && !ClusterSpec.IMAGE.equals(container(pod).getImage())) {
+            annotations.put(FORMER_DEFAULT, container(pod).getImage());
+        }
         metadata.put("annotations", annotations);
         return Map.of(
                 "metadata",

@@ -2,6 +2,7 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -89,6 +90,26 @@ class InstancePodTest {
 
         assertThat(imageBeside(spec(null), instance("db-1", null, "missing"), ready, instance("db-4", null, "missing")))
                 .isEqualTo("loaded");
+    }
+
+    @Test
+    void aSingleInstanceReturnsToItsFormerDefaultWhenWrongImagesAreReverted() {
+        V1Pod pod = instance("db-1", null, "former-default");
+        for (String typo : List.of("typo", "another-typo")) {
+            var patch = InstancePod.image(observe(spec(null), pod), pod, ClusterFixture.template(typo, 7));
+            new Gson()
+                    .toJsonTree(patch.get("metadata"))
+                    .getAsJsonObject()
+                    .getAsJsonObject("annotations")
+                    .asMap()
+                    .forEach((name, value) ->
+                            Objects.requireNonNull(pod.getMetadata()).putAnnotationsItem(name, value.getAsString()));
+            InstancePod.container(pod).image(typo);
+        }
+
+        var revert = InstancePod.image(observe(spec(null), pod), pod, PodTemplate.of(spec(null)));
+
+        assertThat(revert.get("spec")).asString().contains("image=former-default");
     }
 
     @Test

@@ -58,8 +58,29 @@ keep_only() { # keep_only SOURCES: one in each line
   test_filter+=("-Dsurefire.includesFile=$PWD/$logs/surefire-includes.txt")
 }
 
+# A class has also changed if it inherits its tests from a changed file, as PlanCasesTest does from CleanupCases.
+list_changed_tests() { # list_changed_tests CHANGED_FILES
+  local files=$1 known='' names
+  while [ "$files" != "$known" ]; do
+    known=$files
+    names=$(sed -n 's|.*/src/test/java/.*/\([A-Za-z0-9_]*\)\.java$|\1|p' <<< "$known" | xargs)
+    files=$({ echo "$known"; [ -z "$names" ] || list_subtypes "$names"; } | sort -u)
+  done
+  list_test_sources | grep -xF -e "$files" || true
+}
+
+list_subtypes() { # list_subtypes "NAME...": the test sources that extend or implement one of them
+  local module
+  for module in $(list_modules); do
+    [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*.java' -exec awk -v names=" $1 " '
+      /^([a-z]+ )*(class|interface) / {declaring = 1; sub(/(class|interface) [A-Za-z0-9_]+/, "")}
+      declaring {for (i = split($0, words, /[^A-Za-z0-9_]+/); i; i--) if (index(names, " " words[i] " ")) print FILENAME}
+      declaring && /[{]/ {declaring = 0; nextfile}' {} +
+  done
+}
+
 select_quick_tests() { # select_quick_tests CHANGED_FILES
-  keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS"; list_test_sources | grep -xF -e "$1" || true)"
+  keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS"; list_changed_tests "$1")"
 }
 
 select_tests() { # select_tests "AREA...": without an area, all tests
@@ -77,7 +98,7 @@ select_tests() { # select_tests "AREA...": without an area, all tests
 
 name_changed_slow_tests() { # name_changed_slow_tests CHANGED_FILES
   local source names=''
-  for source in $(list_test_sources | grep -xF -e "$1" | grep -v "/$COMPARISON.java"); do
+  for source in $(list_changed_tests "$1" | grep -v "/$COMPARISON.java"); do
     if ! is_abstract "$source" && { [ "$(find_tier "$source")" != unit ] || grep -q '^ *@LargeOnly' "$source"; }; then
       names+=" $(basename "$source" .java)"
     fi

@@ -14,7 +14,10 @@ run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
   echo "== building"
   mvn -B -ntp -q -Dfast -DskipTests package
 
-  while [ $runs = 0 ] || [ $SECONDS -lt $end ]; do
+  # Java answers Ctrl-C with an exit code, after which Bash would go on with the next generator.
+  local interrupted=false
+  trap 'interrupted=true' INT
+  while ! $interrupted && [[ $runs = 0 || $SECONDS -lt $end ]]; do
     name=${names[runs % ${#names[@]}]} runs=$((runs + 1)) began=$SECONDS
     seed=$((100000 + RANDOM * 32768 + RANDOM)) # above the seeds of the other tiers, and within an int
     read -ra arguments <<< "$(awk -v name="$name" -v seed=$seed '
@@ -24,6 +27,9 @@ run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
     # shellcheck disable=SC2065 # this is not the command test of the shell
     if tools/test "${arguments[@]}" > "$log" 2>&1; then
       echo "   passed after $((SECONDS - began)) s"
+    elif $interrupted; then
+      echo "   interrupted after $((SECONDS - began)) s"
+      runs=$((runs - 1))
     else
       echo "   FAILED after $((SECONDS - began)) s"
       failures+=("== $name FAILED; see $log, and replay it with: $replay")
@@ -33,5 +39,6 @@ run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
   [ $runs -ge ${#names[@]} ] || echo "== no time was left for: ${names[*]:runs}"
   [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"
   echo "== $((runs - ${#failures[@]})) of $runs runs passed in $((SECONDS / 60)) min $((SECONDS % 60)) s"
+  ! $interrupted || return 130
   [ ${#failures[@]} = 0 ]
 }

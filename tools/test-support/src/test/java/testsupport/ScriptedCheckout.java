@@ -54,8 +54,12 @@ final class ScriptedCheckout {
             write(test.replaceFirst("/.*", "/pom.xml"), "");
         }
         command("git", "init", "-b", "main").run().successful();
+        commit();
+    }
+
+    void commit() {
         command("git", "add", ".").run().successful();
-        command("git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-m", "Begin")
+        command("git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-m", "Change")
                 .run()
                 .successful();
     }

@@ -68,6 +68,21 @@ class TestScriptsIT {
     }
 
     @Test
+    void quickCountsAClassAsChangedIfItInheritsChangedTests() throws IOException {
+        String folder = "etcd-operator/src/test/java/p/";
+        checkout.write(folder + "AllCases.java", "interface AllCases extends JoinCases {}\n");
+        checkout.write(folder + "MemberTest.java", "final class MemberTest\n    implements Other,\n    AllCases {}\n");
+        checkout.write(folder + "MemberE2E.java", "class MemberE2E extends MemberTest {}\n");
+        checkout.write(folder + "OtherTest.java", "class OtherTest implements MoreJoinCases {\n    JoinCases a;\n}\n");
+        checkout.commit();
+        checkout.write(folder + "JoinCases.java", "interface JoinCases {}\n");
+
+        assertThat(run(0, ".ci/run quick")).contains("tools/test MemberE2E");
+        assertThat(checkout.read("target/ci/surefire-includes.txt").lines())
+                .containsExactlyInAnyOrder("p/LayersTest.java", "p/MemberTest.java");
+    }
+
+    @Test
     void quickComparesWithTheReleaseAfterAChangeOfTheLibrary() throws IOException {
         checkout.write("operator-lib/src/main/java/Queue.java", "");
 
@@ -97,6 +112,24 @@ class TestScriptsIT {
     @ValueSource(strings = {"-Plarge", "package", "TestReports"})
     void aFailedPartBuildOrReportFailsTheGate(String call) {
         assertThat(run(1, "FAILING=" + call + " .ci/run simulations site")).contains("== FAILED");
+    }
+
+    @Test
+    void ctrlCEndsTheGeneratorsAndReportsTheEarlierFailures() throws IOException {
+        checkout.write("tools/generators.txt", "first fails\nsecond waits\nthird follows\n");
+        checkout.write("tools/test", """
+                #!/usr/bin/env bash
+                case $1 in
+                  fails) exit 1 ;;
+                  waits) kill -INT $PPID; exit 130 ;; # as Java ends after Ctrl-C
+                  follows) kill $PPID ;;
+                esac
+                """);
+
+        // a build in the background passes on that it ignores the signal, and Bash cannot undo that
+        String output = run(130, "perl -e $SIG{INT}='DEFAULT';exec@ARGV tools/nightly --minutes 20");
+
+        assertThat(output).contains("first FAILED", "0 of 1 runs passed").doesNotContain("second FAILED", "== third");
     }
 
     /** Bash takes the start of its clock from SECONDS, so the minute is over after the first generator. */

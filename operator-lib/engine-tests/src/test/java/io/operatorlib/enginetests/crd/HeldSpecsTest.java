@@ -221,6 +221,23 @@ class HeldSpecsTest {
     }
 
     @Test
+    void aReleaseThatLacksTheStoredVersionHoldsAResourceWithPreservedFields() throws Exception {
+        Operator newer = operator(
+                Conversion.hub(kind("v1", Archived.class))
+                        .spoke(kind("v1beta1", Plain.class), HeldSpecsTest::toArchived, HeldSpecsTest::toPlain),
+                3);
+        run(newer);
+        create("size: 1, archive: true");
+        run(operator(Crd.hub(kind("v1beta1", Plain.class)).revision(1))); // the newer webhook still answers
+
+        assertThat(condition()).contains("UnknownFields", "lacks the stored version v1");
+        assertThat(reconciled).isEmpty();
+
+        run(newer);
+        assertThat(condition()).startsWith("Reconciled");
+    }
+
+    @Test
     void aFieldOfAVersionThatWasNeverTheHubHoldsNothing() throws Exception {
         run(withArchiveInASpoke(3));
         create("size: 1, archive: true");
@@ -322,6 +339,32 @@ class HeldSpecsTest {
         assertThat(reconciled.stream().distinct())
                 .as("the specs seen of %s", world.find(SHOP))
                 .hasSize(2);
+    }
+
+    record Labelled(int size, Map<String, String> labels) {}
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x-kubernetes-preserve-unknown-fields: true",
+                "x-kubernetes-preserve-unknown-fields: true, properties: {spec: {type: object, properties:"
+                        + " {size: {type: integer}, labels: {type: object, additionalProperties: true}}}}"
+            })
+    void aUserCanRemoveWhatAHandwrittenCrdKeepsWithoutDescribingIt(String schema) throws Exception {
+        var manifest = Json.parse(crd(Labelled.class, 1).json());
+        Json.objects(manifest, "spec", "versions")
+                .get(0)
+                .add("schema", Json.parse("{openAPIV3Schema: {type: object, " + schema + "}}"));
+        run(operator(crd(Labelled.class, 1)));
+        stop();
+        world.patch(CRD, manifest.toString());
+        run(operator(crd(Labelled.class, 1)).crdPolicy(CrdPolicy.CHECK));
+        create("size: 1, labels: {team: web, tier: gold}");
+
+        edit("labels: {tier: null}");
+
+        assertThat(condition()).startsWith("Reconciled");
+        assertThat(reconciled).contains(new Labelled(1, Map.of("team", "web")));
     }
 
     @Test

@@ -43,6 +43,19 @@ class GeneratedReleasesTest {
     }
 
     @Test
+    void aRollbackToAReleaseThatLacksTheStoredVersionPrunesNothing() {
+        assertThat(trials.simulate(Sequence.of()
+                        .then(Verb.ADD_VERSION)
+                        .then(Verb.SKIP_RELEASE)
+                        .then(Verb.PROMOTE)
+                        .then(Verb.ADD_FIELD, Field.TIER, 0)
+                        .then(Verb.RELEASE)
+                        .then(Verb.PATCH, Field.TIER, 0)
+                        .then(Verb.ROLL_BACK)))
+                .isEmpty();
+    }
+
+    @Test
     void aMigrationThatRemovesAFieldDoesNotPass() {
         var promotion = Sequence.of()
                 .then(Verb.ADD_VERSION)

@@ -119,7 +119,9 @@ public final class SpecGuard {
             recordLoss(before, resource);
             failure = Optional.ofNullable(withLostFields.get(key)).map(SpecGuard::reportLoss);
         }
-        failure = failure.or(() -> findUnknownFields(resource)).or(() -> findLostUnknownFields(resource));
+        failure = failure.or(() -> findUnknownVersion(resource))
+                .or(() -> findUnknownFields(resource))
+                .or(() -> findLostUnknownFields(resource));
         if (failure.isEmpty()) {
             withUnknownFields.remove(key);
             accepted.put(key, now);
@@ -213,6 +215,27 @@ public final class SpecGuard {
     /** Ends the report of a loss. The condition's own generation would also count a deletion. */
     private static String mark(Edit edit) {
         return " (spec of generation " + edit.number() + ")";
+    }
+
+    /** During a rollback, the webhook of a newer pod may convert from a hub that this release does not have at all. */
+    private Optional<Failure> findUnknownVersion(JsonObject resource) {
+        String annotation =
+                conversion == null ? Json.text(own, "spec", "group") + "/conversion-data" : conversion.annotation();
+        String preserved = Json.text(resource, "metadata", "annotations", annotation);
+        if (!preserved.isEmpty() && history.latest().isEmpty()) {
+            var unused = readCrd();
+        }
+        return history.latest()
+                .filter(crd -> crd.revision() > revision)
+                .map(CrdHistory.Installed::storageVersion)
+                .filter(stored ->
+                        !new CrdManifest(own).versions().contains(stored) && preserved.contains('"' + stored + "\":{"))
+                .map(stored -> Failure.untilChanged(
+                        STEP,
+                        Failure.UNKNOWN_FIELDS,
+                        "this operator has the schema revision " + revision + ", which lacks the stored version "
+                                + stored
+                                + " and some of its fields. Nothing is changed until you upgrade the operator"));
     }
 
     private Optional<Failure> findUnknownFields(JsonObject resource) {

@@ -23,7 +23,7 @@ record SpecSchema(JsonObject json) {
     static final SpecSchema NONE = new SpecSchema(new JsonObject());
 
     static SpecSchema of(JsonObject crd, String version) {
-        return new SpecSchema(Json.object(new CrdManifest(crd).schema(version), "properties", "spec"));
+        return new SpecSchema(new CrdManifest(crd).schema(version)).field("spec");
     }
 
     /** The paths of the fields that this schema lacks, except those that declare nothing under the installed schema. */
@@ -201,7 +201,8 @@ record SpecSchema(JsonObject json) {
             return new SpecSchema(described);
         }
         var undescribed = new JsonObject();
-        if (Json.flag(json, "x-kubernetes-preserve-unknown-fields")
+        if (Json.flag(json, keyword)
+                || Json.flag(json, "x-kubernetes-preserve-unknown-fields")
                 || Json.flag(json, "x-kubernetes-embedded-resource")) {
             undescribed.addProperty("x-kubernetes-preserve-unknown-fields", true);
         }

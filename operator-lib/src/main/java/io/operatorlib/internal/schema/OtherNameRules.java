@@ -1,5 +1,6 @@
 package io.operatorlib.internal.schema;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.JacksonCheck;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * <p><b>Limits.</b> Where the API server might refuse the CRD for such a rule, there is a warning instead. So there is for an
  * author's rule that reads only a deprecated name: another expression would be a breaking change of the CRD.
  */
-final class OtherNameRules {
+public final class OtherNameRules {
     /** The API server allows an estimated cost of 10 million for a rule, and 100 million for all, including the author's. */
     private static final double MAX_COST = 8e6;
 
@@ -34,6 +35,7 @@ final class OtherNameRules {
             Set.of(("true false null in as break const continue else for function if"
                             + " import let loop package namespace return var void while")
                     .split(" "));
+    private static final String REFUSAL = " cannot change in an edit that replaces ";
     private static final String ONE_NAME = "give the component one name with Gson's @SerializedName";
 
     private double spent;
@@ -46,6 +48,15 @@ final class OtherNameRules {
     /** Adds the rules to the finished schema of a spec. */
     static void add(JsonObject spec) {
         new OtherNameRules().visit(spec, "spec", 1);
+    }
+
+    /** Removes these rules from one level of a schema that the caller owns. They follow from the rest of the schema. */
+    public static void remove(JsonObject schema) {
+        if (schema.get(RuleDiff.KEYWORD) instanceof JsonArray rules
+                && rules.asList().removeIf(rule -> Json.text(rule, "message").contains(REFUSAL))
+                && rules.isEmpty()) {
+            schema.remove(RuleDiff.KEYWORD);
+        }
     }
 
     /** @param count how many values of this schema an object can have */
@@ -107,8 +118,7 @@ final class OtherNameRules {
             for (String to : names) {
                 if (!from.equals(to)) {
                     String rule = writeRule(field, names, from, to, value);
-                    rules.add(SchemaRule.of(
-                            rule, title + " cannot change in an edit that replaces " + from + " by " + to));
+                    rules.add(SchemaRule.of(rule, title + REFUSAL + from + " by " + to));
                     // no operation but the comparison costs more than one unit for three characters
                     cost += count * (rule.length() / 3.0 + estimateComparison(value.schema()));
                 }

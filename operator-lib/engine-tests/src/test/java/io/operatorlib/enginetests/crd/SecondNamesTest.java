@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdPolicy;
@@ -22,11 +23,15 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.apiserver.Caller;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A transition rule also holds in an edit that moves its field to another of its names. */
 class SecondNamesTest {
@@ -38,7 +43,9 @@ class SecondNamesTest {
             @JsonProperty("disk-type") @Rule(FIXED) @MaxLength(63)
             String diskType) {}
 
-    record Port(String name, @JsonProperty("port_number") @Rule(FIXED) int portNumber) {}
+    record Port(
+            String name,
+            @JsonProperty("port_number") @Rule(FIXED) int portNumber) {}
 
     record Owner(@Rule(FIXED) String namespace, @Nullable String note) {}
 
@@ -94,6 +101,38 @@ class SecondNamesTest {
         assertThat(spec.remove("x-kubernetes-validations")).isNotNull();
 
         assertThat(CrdCompatibility.between(former.toString(), Crd.hub(KIND)).compatible())
+                .isTrue();
+    }
+
+    record Named(
+            @JsonProperty("db_name") @Rule(FIXED) @Nullable String dbName) {}
+
+    @Test
+    void aRevisionFromBeforeTheseRulesPassesTheBuildAndStarts(@TempDir Path folder) throws Exception {
+        Crd crd = Crd.hub(Kind.of(KIND.group(), "v1", "Database", Named.class, Void.class))
+                .revision(1);
+        JsonObject former = Json.parse(crd.json());
+        JsonObject version = Json.objects(former, "spec", "versions").get(0);
+        JsonObject spec = Json.object(version, "schema", "openAPIV3Schema", "properties", "spec");
+        assertThat(spec.remove("x-kubernetes-validations")).isNotNull();
+        Path file = folder.resolve("crd-revisions.txt");
+        Files.writeString(
+                file,
+                "databases.names.operatorlib.io 1 v1 a0a960d7c9aa3d65ada3451585b343de\n"); // as release 0.2.0 records
+        // it
+
+        CrdRevisions.verify(Operator.named("databases").crd(crd), file);
+
+        try (var world = new World()) {
+            KubeApi api = world.server.as(Caller.ADMIN);
+            new KubeClient(api)
+                    .create(KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition"), "", former, "test");
+            for (CrdPolicy policy : List.of(CrdPolicy.CHECK, CrdPolicy.APPLY)) {
+                new CrdRegistrar(api, world.sim.scheduler(), "test", policy).register(crd);
+            }
+        }
+        assertThat(CrdCompatibility.between(crd.json(), former.toString()).compatible())
+                .as("a rollback")
                 .isTrue();
     }
 

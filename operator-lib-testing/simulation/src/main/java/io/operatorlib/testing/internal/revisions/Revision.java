@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.OtherNameRules;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ record Revision(String crd, long number, List<String> versions, String checksum)
                     sorted.add(key, key.equals("default") ? value : normalize(value));
                 }
             });
+            OtherNameRules.remove(sorted); // the checksums of release 0.2.0 lack them
             return sorted;
         }
         return json;

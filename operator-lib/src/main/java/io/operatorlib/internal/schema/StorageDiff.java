@@ -1,18 +1,16 @@
 package io.operatorlib.internal.schema;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** What a new CRD does to the objects that are stored in another version than its hub. */
 public record StorageDiff(CrdManifest before, CrdManifest after) {
     private static final String UNCONVERTED = " without a conversion";
-
-    /** Whether any object has such unnamed fields shows only in the cluster, where each is checked before it is written. */
-    private static final Set<String> UNNAMED = Set.of(".*", ".spec.*", ".status.*");
 
     /** Tells whether a change is one of this class that a conversion webhook would prevent. */
     public static boolean needsConversion(CrdChange change) {
@@ -43,11 +41,22 @@ public record StorageDiff(CrdManifest before, CrdManifest after) {
         return changes;
     }
 
+    /** Whether any object has fields that its types do not name shows only in the cluster, where each is checked before it is written. */
+    private static JsonObject removeUnnamed(JsonObject schema) {
+        JsonObject named = schema.deepCopy();
+        named.remove(TypeLimits.PRESERVING);
+        Json.object(named, "properties", "spec").remove(TypeLimits.PRESERVING);
+        Json.object(named, "properties", "status").remove(TypeLimits.PRESERVING);
+        return named;
+    }
+
     private void compare(String version, String hub, List<CrdChange> changes) {
         String when = " when an object is stored in " + hub + UNCONVERTED;
         var lost = new LostFields(before.schema(version), DroppedFields.in(after.json()));
+        List<String> named =
+                new LostFields(removeUnnamed(lost.source()), lost.dropped()).findMissingIn(after.schema(hub));
         for (String path : lost.findMissingIn(after.schema(hub))) {
-            Impact impact = UNNAMED.contains(path) ? Impact.RISKY : Impact.BREAKING;
+            Impact impact = named.contains(path) ? Impact.BREAKING : Impact.RISKY;
             changes.add(new CrdChange(impact, version + " " + path, "lost" + when));
         }
         var differences = new ArrayList<CrdChange>();

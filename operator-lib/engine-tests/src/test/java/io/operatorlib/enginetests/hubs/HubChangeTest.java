@@ -14,9 +14,13 @@ import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.yaml.YamlReader;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
@@ -26,8 +30,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HubChangeTest extends HubChangeCases {
     private final Sim sim = Sim.seeded(1);
@@ -124,6 +131,76 @@ class HubChangeTest extends HubChangeCases {
 
         awaitReconciledIn("v2", "full");
         assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @Test
+    void theMetadataMigrationLeavesAValueThatCannotBeRead() throws InterruptedException {
+        storeInV1();
+        install(notes.unserved());
+        upgrade(operator(notes.unserved().migratingStorage()).crdPolicy(CrdPolicy.CHECK));
+        sim.pass(Duration.ofMinutes(1));
+
+        install(notes.unserved().convertedBy(ConversionWebhook.url(route(notes.conversionFor(notes.unserved())))));
+
+        await(() -> assertThat(client().get(KindRef.of(notes.v2()), new ResourceKey("default", "full"))
+                        .toString())
+                .doesNotContain(notes.v1().apiVersion()));
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 403})
+    void aPolicyAgainstWritesInTheOldVersionDoesNotStopTheMigration(int code) throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.promoted()), api -> new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                return request.method() == ApiRequest.Method.PATCH
+                                && request.path().contains(notes.v1().apiVersion())
+                        ? ApiResponse.of(code, "{\"kind\":\"Status\",\"message\":\"v1 is deprecated\"}")
+                        : api.send(request);
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        });
+
+        awaitMigration();
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @Test
+    void aRollbackOfAPromotionWritesAStatusWithItsOwnConditions() throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.promoted()).controller(Notes.controller(notes.v2())));
+        awaitMigration();
+        awaitReconciledIn("v2", "full");
+
+        upgrade(converting(notes.added()).controller(Notes.controller(notes.v1())));
+
+        awaitReconciledIn("v1", "full");
+    }
+
+    record Author(String name) {}
+
+    record Signed(
+            @Nullable String message,
+            @Nullable Integer size,
+            @Nullable Author author,
+            List<Author> readers) {}
+
+    @Test
+    void aHubMayAddNestedFieldsToAVersionThatKeptUnknownOnes() throws InterruptedException {
+        storeInV1();
+        CrdVersion old = CrdVersion.of(notes.v1()).preservingUnknown();
+        upgrade(operator(Crd.hub(old).revision(2)));
+
+        upgrade(operator(Crd.hub(notes.kind("v2", Signed.class)).spoke(old).revision(3)));
+
+        awaitMigration();
+        assertThat(read(notes.v2(), "full", "spec", "message")).isEqualTo("hello");
     }
 
     @Test

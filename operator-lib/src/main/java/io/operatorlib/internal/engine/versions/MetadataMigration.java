@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ import org.slf4j.Logger;
  * new leader looks again, and so also repairs objects whose version was removed long ago.
  *
  * <p><b>Guarantees.</b> A patch has only metadata, and the resource version that was read. Every manager keeps its entry.
+ * A resource is left out if a CRD without a webhook might prune one of its stored values.
  *
  * <p><b>Limits.</b> Children are found only within the {@link MigrationScope}. What the operator may not list or patch is logged.
  */
@@ -87,17 +89,20 @@ public final class MetadataMigration {
         if (everywhere && retired.anyListed()) {
             resources.add(ListQuery.all(hub));
         }
+        var check = new RewriteCheck(client, crd, live.get());
         boolean complete = true;
         for (ListQuery query : resources) {
             complete &= migrate(
                     query,
                     retired::inManagedFields,
+                    check::findObstacleWithoutWebhook,
                     resource -> patch(hub, resource, MANAGED_FIELDS, retired.migrateManagedFields(resource)));
         }
         for (ListQuery query : scope.children(hub, watched)) {
             complete &= migrate(
                     query,
                     retired::inOwnerReferences,
+                    child -> Optional.empty(),
                     child -> patchOwners(query.kind(), child, retired.migrateOwnerReferences(child)));
         }
         if (complete && retired.anyListed()) {
@@ -169,7 +174,11 @@ public final class MetadataMigration {
         }
     }
 
-    private boolean migrate(ListQuery query, Predicate<JsonObject> outdated, UnaryOperator<JsonObject> write)
+    private boolean migrate(
+            ListQuery query,
+            Predicate<JsonObject> outdated,
+            Function<ResourceKey, Optional<String>> obstacles,
+            UnaryOperator<JsonObject> write)
             throws InterruptedException {
         List<ResourceKey> keys;
         try {
@@ -183,18 +192,27 @@ public final class MetadataMigration {
         }
         boolean complete = true;
         for (ResourceKey key : keys) {
-            complete &= rewrite(query.kind(), key, outdated, write);
+            complete &= rewrite(query.kind(), key, outdated, obstacles, write);
         }
         return complete;
     }
 
     private boolean rewrite(
-            KindRef kind, ResourceKey key, Predicate<JsonObject> outdated, UnaryOperator<JsonObject> write)
+            KindRef kind,
+            ResourceKey key,
+            Predicate<JsonObject> outdated,
+            Function<ResourceKey, Optional<String>> obstacles,
+            UnaryOperator<JsonObject> write)
             throws InterruptedException {
         String problem = "the patch has no effect";
         for (int attempt = 0; attempt < CONFLICTS; attempt++) {
             long began = scheduler.nanoTime();
             try {
+                Optional<String> obstacle = requests.send(() -> obstacles.apply(key));
+                if (obstacle.isPresent()) {
+                    problem = obstacle.get();
+                    break;
+                }
                 Optional<JsonObject> written =
                         requests.send(() -> find(kind, key).filter(outdated).map(write));
                 if (written.filter(outdated).isEmpty()) {

@@ -14,6 +14,7 @@ import io.operatorlib.internal.schema.LostFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out whether an object would lose a value if the API server wrote it again, in the storage version of the installed CRD.
@@ -26,6 +27,12 @@ import java.util.Optional;
  * it cannot convert, and only if the installed hub has all fields of the operator's.
  */
 public final class RewriteCheck {
+    /**
+     * The codes by which the API server can refuse an object in the old version and still accept it in the hub: an admission policy
+     * forbids that version, or the object was written in the hub and is invalid in that version, or does not convert to it.
+     */
+    private static final Set<Integer> REFUSALS_OF_A_VERSION = Set.of(400, 403, 422, 500);
+
     private final KubeClient client;
     private final KindRef kind;
     private final CrdManifest live;
@@ -69,15 +76,28 @@ public final class RewriteCheck {
      * @throws ApiException if the object cannot be checked, or has changed meanwhile
      */
     public Optional<String> findObstacle(ResourceKey key, String fieldManager, boolean ownConversion) {
-        boolean trusted = ownConversion && live.hasWebhook() && hubIsComplete;
+        if (!live.hasWebhook()) {
+            return findObstacleWithoutWebhook(key);
+        }
+        return ownConversion && hubIsComplete
+                ? findUnconverted(key, fieldManager, true)
+                : findUnreadable().or(() -> findUnconverted(key, fieldManager, false));
+    }
+
+    /** The same for a CRD without a webhook; empty for one that has a webhook. */
+    Optional<String> findObstacleWithoutWebhook(ResourceKey key) {
+        return live.hasWebhook() ? Optional.empty() : findUnreadable().or(() -> findPruned(key));
+    }
+
+    private Optional<String> findUnreadable() {
         for (String version : doubtful) {
-            if (!live.serves(version) && !trusted) {
+            if (!live.serves(version)) {
                 String fields = live.hasWebhook() ? "fields" : String.join(", ", findMissing(live.schema(version)));
                 return Optional.of(fields + " of " + version + " may be lost, and cannot be read: serve " + version
                         + " until the migration is complete");
             }
         }
-        return live.hasWebhook() ? findUnconverted(key, fieldManager, trusted) : findPruned(key);
+        return Optional.empty();
     }
 
     /** Describes the values that any write takes from an object of a CRD without a webhook. */
@@ -102,8 +122,7 @@ public final class RewriteCheck {
                     return loss;
                 }
             } catch (ApiException e) {
-                // an object that was written in the hub may be invalid in the old version, or fail to convert to it
-                if (!trusted || (e.code() != 422 && e.code() != 500)) {
+                if (!trusted || !REFUSALS_OF_A_VERSION.contains(e.code())) {
                     throw e;
                 }
             }

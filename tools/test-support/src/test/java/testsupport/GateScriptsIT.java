@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code tools/test}, {@code .ci/run} and {@code tools/nightly} select, and that no failure ends as a success. */
-class TestScriptsIT {
+class GateScriptsIT {
     private final ScriptedCheckout checkout;
 
-    TestScriptsIT(@TempDir Path folder) throws IOException {
+    GateScriptsIT(@TempDir Path folder) throws IOException {
         checkout = new ScriptedCheckout(folder);
     }
 

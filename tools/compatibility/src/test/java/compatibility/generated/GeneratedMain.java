@@ -54,7 +54,7 @@ public final class GeneratedMain {
     private static List<String> select(Vocabulary words) {
         String replay = System.getProperty("compatibility.programs.replay");
         if (replay != null) {
-            return List.of(replay.strip());
+            return List.of(replay.strip().split(" *; *"));
         }
         Long first = Long.getLong("compatibility.programs.first");
         List<String> programs = new ArrayList<>(first == null ? words.listPairs() : List.of());

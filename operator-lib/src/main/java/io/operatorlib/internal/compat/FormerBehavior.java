@@ -39,7 +39,16 @@ public enum FormerBehavior {
     /** A rollout without replicas gives up those that it has applied before, so the default of one returns. */
     OMITTED_REPLICAS_ARE_RESET("f42bc985"),
     /** An apply removes the keys of a Secret like the fields of any other object, unless they are generated. */
-    APPLY_REMOVES_CREATED_KEYS("f42bc985");
+    APPLY_REMOVES_CREATED_KEYS("f42bc985"),
+
+    /** A waiting step after the first step of a cleanup keeps the finalizer, also in a plan without a release. */
+    LATER_STEPS_KEEP_THE_FINALIZER("0.2.0"),
+    /** A reconciler does not see its remembered values among the annotations. */
+    REMEMBERED_VALUES_ARE_HIDDEN("0.2.0"),
+    /** A value waits for a refused independent apply, and the pruning of a role binding waits for steps of all kinds. */
+    PARTS_HOLD_EVERYTHING_BACK("0.2.0"),
+    /** A new name for a generated Secret is refused beside a workload's claims, also if the Secret is not retained. */
+    NO_SECRET_IS_RENAMED("0.2.0");
 
     /** The environment variable that names the releases whose behaviors a program needs, with commas between them. */
     public static final String VARIABLE = "OPERATOR_LIB_COMPATIBILITY";
@@ -70,7 +79,7 @@ public enum FormerBehavior {
                 default ->
                     throw new IllegalArgumentException(
                             VARIABLE + " is \"" + value
-                                    + "\": set it to 765abb2c, to f42bc985, or to both with a comma between them, or remove it");
+                                    + "\": set it to 765abb2c, f42bc985 or 0.2.0, or to several with commas between them, or remove it");
             };
             Arrays.stream(values()).filter(each -> each.release.equals(release)).forEach(selected::add);
         }

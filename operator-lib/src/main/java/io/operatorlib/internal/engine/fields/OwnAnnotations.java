@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Meta;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -22,7 +23,9 @@ public final class OwnAnnotations {
 
     /** Tells whether an annotation is hidden from the reconciler. */
     public static boolean isHidden(String name) {
-        return (RememberedValues.isAnnotation(name) && !Remembered.isReconcilersAnnotation(name))
+        return (RememberedValues.isAnnotation(name)
+                        && (!Remembered.isReconcilersAnnotation(name)
+                                || FormerBehavior.REMEMBERED_VALUES_ARE_HIDDEN.isSelected()))
                 || name.equals(RememberedValues.RESTORED_INTO)
                 || name.startsWith(CLEANUP_PREFIX)
                 || name.startsWith(ChildRecord.PREFIX);

@@ -72,6 +72,11 @@ final class Cleanup {
         return depth > 0 && depth == ordinaryWaits.get().getOrDefault(name, 0) && isCandidate(step);
     }
 
+    /** Tells whether a step that is certainly cleanup comes before this one. */
+    boolean beginsBefore(Step step) {
+        return StepTargets.flatten(plan).takeWhile(each -> !each.equals(step)).anyMatch(this::includesWaiting);
+    }
+
     /** Tells whether the plan has a step that is certainly cleanup. */
     boolean exists() {
         return StepTargets.flatten(plan).anyMatch(this::includesWaiting);

@@ -154,7 +154,8 @@ final class StepLedger {
     }
 
     private Stream<Entry> neededToPrune(KindRef kind) {
-        return neededToPrune(Pruner.losesData(kind)).filter(entry -> !Pruner.isBinding(kind) || lacksBinding(entry));
+        boolean waitsForAll = !Pruner.isBinding(kind) || FormerBehavior.PARTS_HOLD_EVERYTHING_BACK.isSelected();
+        return neededToPrune(Pruner.losesData(kind)).filter(entry -> waitsForAll || lacksBinding(entry));
     }
 
     /** What looks like a cleanup may also be an export, for which a child with data has to wait. */
@@ -191,6 +192,7 @@ final class StepLedger {
     private boolean lacksOnlyRefusedApplies(Entry entry) {
         State state = entry.state().get();
         return (state == State.REFUSED || state == State.NOT_SERVED)
+                && !FormerBehavior.PARTS_HOLD_EVERYTHING_BACK.isSelected()
                 && StepTargets.flatten(entry.undone())
                         .allMatch(step -> (StepTargets.applied(step).isPresent()
                                         || step instanceof Step.Keep

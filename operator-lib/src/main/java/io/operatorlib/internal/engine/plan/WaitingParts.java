@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.plan;
 import com.google.gson.JsonObject;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.DryRunCreation;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
@@ -74,7 +75,9 @@ record WaitingParts<S, T>(
         if (certain) {
             return State.WAITING_CLEANUP;
         }
-        if (Cleanup.hasRelease(plan.steps()) || !cleanup.exists()) {
+        if (Cleanup.hasRelease(plan.steps())
+                || !cleanup.exists()
+                || (FormerBehavior.LATER_STEPS_KEEP_THE_FINALIZER.isSelected() && cleanup.beginsBefore(step))) {
             return State.IN_DOUBT;
         }
         // programs without a release rely on their cleanup to end the finalizer, whatever waits beside it

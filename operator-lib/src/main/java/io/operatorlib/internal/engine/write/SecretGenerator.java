@@ -9,6 +9,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -159,7 +160,8 @@ public final class SecretGenerator<S, T> {
             return;
         }
         String doubt = "the volumes of " + workload.key().name() + " may need the values of " + former.get();
-        if (plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
+        if (FormerBehavior.NO_SECRET_IS_RENAMED.isSelected()
+                || plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
             throw new StepRefusedException(
                     lapses(from) ? StepRefusedException.DELETING : StepRefusedException.SECRET_LOST,
                     doubt + ": copy them into " + secret + ", go back to the former name, or remove the annotation "

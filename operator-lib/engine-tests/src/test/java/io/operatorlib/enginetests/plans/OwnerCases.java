@@ -41,7 +41,7 @@ interface OwnerCases {
             var meta = !seen.meta().name().equals("keeper")
                     ? seen.ownedMeta(text(seen))
                     : new V1ObjectMeta().name(text(seen));
-            return Plan.of(Status.of(""))
+            return Plan.of(Status.of(seen.owned(V1ConfigMap.class).isEmpty() ? "" : "observed"))
                     .apply(new V1ConfigMap()
                             .metadata(meta)
                             .putDataItem("of", seen.meta().name()));
@@ -56,6 +56,11 @@ interface OwnerCases {
     default void theChildOfAnotherResourceIsNotTakenAndItsOwnerIsNamed() {
         shop().start(mapNamedBySpec());
         shop().declare("first", "login");
+        // before the cache has the child, another resource would try to create it, which the server refuses
+        shop().await(
+                        "the child is observed",
+                        () -> Json.text(shop().get(APPS, "first"), "status", "phase")
+                                .equals("observed"));
         shop().declare("second", "login");
         shop().declare("keeper", "login");
 

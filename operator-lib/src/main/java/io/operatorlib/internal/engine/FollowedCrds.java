@@ -45,6 +45,7 @@ final class FollowedCrds {
     private final Map<KindRef, State> states = new ConcurrentHashMap<>();
     private final Map<KindRef, SpecGuard> guards = new ConcurrentHashMap<>();
     private final List<Scheduler.Task> tasks = new ArrayList<>();
+    private boolean stopped;
 
     /**
      * The state of a CRD.
@@ -83,6 +84,9 @@ final class FollowedCrds {
 
     /** Starts to follow the registered CRDs, each in a thread of its own. */
     synchronized void start(KubeApi api, CrdRegistration registration, InstalledCrds installed) {
+        if (stopped) {
+            return;
+        }
         addGuards(api, registration.crds(), registration.scope().conversions());
         for (Crd crd : registration.crds()) {
             var follower = new CrdFollower(
@@ -152,6 +156,7 @@ final class FollowedCrds {
     }
 
     synchronized void stop() {
+        stopped = true;
         tasks.forEach(Scheduler.Task::interrupt);
     }
 

@@ -152,6 +152,10 @@ public final class Caches {
         byNamespace = informers().stream()
                 .collect(Collectors.groupingBy(informer -> informer.query().namespace()));
         informers().forEach(Informer::start);
+        if (stopped) { // that stop may have come before there were informers and meters
+            stop();
+            removeMeters();
+        }
     }
 
     private KindCache cache(WatchSelector selector, Followers each) {

@@ -146,6 +146,9 @@ public final class Claims {
                 .register(meters);
         removeGauge = () -> meters.remove(gauge);
         informers.forEach(Informer::start);
+        if (stopped) { // that stop may have come before there was a gauge
+            stop();
+        }
     }
 
     private long waitingInSelectedNamespaces() {

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import testsupport.Checkout;
 import testsupport.Command;
+import testsupport.Programs;
 
 /**
  * A real Kubernetes cluster of three nodes on this machine, with the images of the operator and etcd on every node, and an audit
@@ -125,7 +126,8 @@ final class RealCluster implements AutoCloseable {
                     + " has another: name a folder with that version in ETCD_BIN_DIR\n" + found);
         }
         var arguments = new ArrayList<>(List.of("quay.io/coreos/etcd:v" + version, archive.toString()));
-        for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
+        arguments.add("/usr/local/bin/etcdctl=" + Programs.etcdctl());
+        for (String name : List.of("etcd", "etcdutl")) {
             if (Files.exists(Path.of(programs, name))) {
                 arguments.add("/usr/local/bin/" + name + "=" + Path.of(programs, name));
             }

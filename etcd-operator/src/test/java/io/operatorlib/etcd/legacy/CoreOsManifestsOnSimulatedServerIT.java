@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.conversion;
+package io.operatorlib.etcd.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,17 +11,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An operator's webhook, asked over HTTPS by the API server in this JVM. */
-@Timeout(600)
+/** CoreOS's manifests on the API server in this JVM, which asks the webhook over HTTPS. */
 @Execution(ExecutionMode.CONCURRENT)
-class WebhookOnDoubleTest {
+@Timeout(600)
+class CoreOsManifestsOnSimulatedServerIT {
     @Test
-    void convertsHealsAndRotates() throws Exception {
+    void areTakenOverAndReadBackAsTheyWereWritten() throws Exception {
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
         try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
             assertThat(https.port()).isPositive();
-            System.out.println("webhook on the double:\n" + new WebhookTrial(server.as(Caller.ADMIN)).tell());
+            System.out.println(
+                    "old manifests on the double:\n" + new CoreOsManifestsContract(server.as(Caller.ADMIN)).run());
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.enginetests.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,18 +11,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** CoreOS's manifests on the API server in this JVM, which asks the webhook over HTTPS. */
-@Execution(ExecutionMode.CONCURRENT)
+/** An operator's webhook, asked over HTTPS by the API server in this JVM. */
 @Timeout(600)
-class CoreOsManifestsOnSimulatedServerTest {
+@Execution(ExecutionMode.CONCURRENT)
+class WebhookOnDoubleIT {
     @Test
-    void areTakenOverAndReadBackAsTheyWereWritten() throws Exception {
+    void convertsHealsAndRotates() throws Exception {
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
         try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
             assertThat(https.port()).isPositive();
-            System.out.println(
-                    "old manifests on the double:\n" + new CoreOsManifestsContract(server.as(Caller.ADMIN)).run());
+            System.out.println("webhook on the double:\n" + new WebhookTrial(server.as(Caller.ADMIN)).tell());
         }
     }
 }

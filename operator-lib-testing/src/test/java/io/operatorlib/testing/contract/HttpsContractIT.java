@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The server in this JVM keeps the contract behind HTTPS, too, through client-java's connection. */
 @Execution(ExecutionMode.CONCURRENT)
-class HttpsContractTest extends KubeApiContract {
+class HttpsContractIT extends KubeApiContract {
     private static @Nullable ApiServerHttps https;
     private static @Nullable KubeApi api;
 

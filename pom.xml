@@ -181,6 +181,19 @@
   <build>
     <pluginManagement>
       <plugins>
+        <!-- bound to no phase: .ci/run checks the format, which would take a tenth of mvn verify -->
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>${spotless.version}</version>
+          <configuration>
+            <java>
+              <palantirJavaFormat>
+                <version>${palantir-format.version}</version>
+              </palantirJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
@@ -597,6 +610,7 @@
                   <operatorlib.episodes>200</operatorlib.episodes>
                   <operatorlib.mistakes.real>30</operatorlib.mistakes.real>
                   <operatorlib.continuous.whole>true</operatorlib.continuous.whole>
+                  <operatorlib.defragmentation.mebibytes>256</operatorlib.defragmentation.mebibytes>
                   <operatorlib.integrity.all>true</operatorlib.integrity.all>
                   <!-- the gate upgrades with Helm 4 -->
                   <operatorlib.upgrade.helm3>true</operatorlib.upgrade.helm3>
@@ -644,7 +658,7 @@
       </build>
     </profile>
 
-    <!-- Everything but the plain compile and the tests; -Dfast leaves it out while one works on something. -->
+    <!-- Error Prone and NullAway; -Dfast leaves them out while one works on something. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -680,28 +694,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <palantirJavaFormat>
-                  <version>${palantir-format.version}</version>
-                </palantirJavaFormat>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
 

@@ -45,14 +45,11 @@ run_programs() { tools/test-programs; }
 
 run_scripts() { tools/check-scripts; }
 
-run_format() { mvn -B -ntp -q -T1 spotless:check; }
+run_format() { nice mvn -B -ntp -q -T1 spotless:check; }
 
 run_checks() { build_and_test checks -Dfast; }
 
-run_verify() {
-  delete_in_modules target # an earlier build with -Dfast has left classes that nothing has checked
-  build_and_test verify
-}
+run_verify() { build_and_test verify; }
 
 run_build() { mvn -B -ntp -Dfast -DskipTests package; }
 
@@ -67,7 +64,7 @@ run_site() { nice tools/site build --compiled; }
 
 # They get the processor time that the real servers leave. So a simulated thread may wait long without being blocked.
 run_simulations() {
-  run_tests 10 simulations -T2 -Plarge -Doperatorlib.sim.stuckSeconds=300 -Doperatorlib.tests.deadlineSeconds=1800 \
+  run_tests 19 simulations -T2 -Plarge -Doperatorlib.sim.stuckSeconds=300 -Doperatorlib.tests.deadlineSeconds=1800 \
     compile surefire:test
 }
 

@@ -23,7 +23,7 @@ list_modules_of() { # list_modules_of "AREA..."
 
 list_parts() { # list_parts "AREA...": without an area, all parts
   local areas=${1:-etcd library kit docs}
-  printf ' scripts verify'
+  printf ' scripts format verify'
   [[ ! $areas =~ etcd|library|kit ]] || printf ' comparison'
   printf ' simulations'
   [[ $areas != *docs* ]] || printf ' site'

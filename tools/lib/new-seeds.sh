@@ -3,9 +3,13 @@
 
 list_generators() { awk '/^[a-z]/ && !seen[$1]++ {print $1}' tools/generators.txt; }
 
+list_generators_after() { # list_generators_after NAME: all generators, beginning behind that one
+  list_generators | awk -v last="$1" '{names[NR] = $0} $0 == last {at = NR} END {for (i = 0; i < NR; i++) print names[(at + i) % NR + 1]}'
+}
+
 run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
   local end=$(($1 * 60)) logs=target/nightly names=("${@:2}") failures=() runs=0 name seed arguments replay log began
-  [ $# -gt 1 ] || read -ra names <<< "$(list_generators | xargs)"
+  [ $# -gt 1 ] || read -ra names <<< "$(list_generators_after "$(cat $logs/last 2> /dev/null)" | xargs)"
   for name in "${names[@]}"; do
     grep -qxF -- "$name" <<< "$(list_generators)" \
       || { echo "nightly: '$name' is not one of the generators: $(list_generators | xargs)" >&2; return 2; }
@@ -34,6 +38,7 @@ run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
       echo "   FAILED after $((SECONDS - began)) s"
       failures+=("== $name FAILED; see $log, and replay it with: $replay")
     fi
+    $interrupted || [ $# -gt 1 ] || echo "$name" > $logs/last
   done
 
   [ $runs -ge ${#names[@]} ] || echo "== no time was left for: ${names[*]:runs}"

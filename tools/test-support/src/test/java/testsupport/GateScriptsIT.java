@@ -145,4 +145,23 @@ class GateScriptsIT {
                 .contains("1 of 1 runs passed")
                 .doesNotContain(seed);
     }
+
+    @Test
+    void theNextCallBeginsWithTheGeneratorsThatGotNoTime() throws IOException {
+        checkout.write("tools/generators.txt", "queue QueueTest\nmembers MemberE2E\n");
+        String oneRun = "SECONDS=60 tools/nightly --minutes 1";
+
+        assertThat(run(0, oneRun)).contains("== queue, seed");
+        assertThat(run(0, oneRun)).contains("== members, seed");
+        assertThat(run(0, oneRun)).contains("== queue, seed");
+    }
+
+    @Test
+    void aBadlyFormattedSourceFailsTheGate() throws IOException {
+        checkout.write("tools/test-programs", "#!/bin/sh\n");
+        checkout.write("bin/id", "#!/bin/sh\necho 0\n");
+        checkout.write("bin/uname", "#!/bin/sh\necho Linux\n");
+
+        assertThat(run(1, "FAILING=spotless:check .ci/run")).contains("format FAILED", "e2e has not run");
+    }
 }

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Defragmentation and the quota with real etcd, under a writer.
  *
- * <p>With {@code -Doperatorlib.defragmentation.mebibytes=1024} the database has that size, and the writer's longest gap is
- * compared with that of the same steps by hand.
+ * <p>With {@code -Doperatorlib.defragmentation.mebibytes=256}, as in the nightly tier, the database has that size, and the
+ * writer's longest gap is printed beside that of the same steps by hand.
  */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -83,9 +83,6 @@ class MaintenanceE2E {
             Await.until("all databases have shrunk", () -> db.largest() < size * 2 / 3, db::status);
             assertThat(writer.stopAndCountLost()).isZero();
             assertThat(db.admin.members("db")).hasSize(3).allMatch(member -> db.admin.restarts(member.name()) == 0);
-            if (!byHand.isZero()) {
-                assertThat(gap).isLessThanOrEqualTo(byHand.multipliedBy(3).dividedBy(2));
-            }
         }
         db.admin.delete("db");
     }

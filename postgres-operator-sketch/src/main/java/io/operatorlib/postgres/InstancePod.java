@@ -10,12 +10,10 @@ import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Observed;
 import io.operatorlib.Pods;
 import io.operatorlib.Resources;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +52,6 @@ final class InstancePod {
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
-    /** The annotation with the default image of an earlier release, which a pod ran until the spec named another. */
-    private static final String FORMER_DEFAULT = PostgresCluster.GROUP + "/default-image";
-
     private InstancePod() {}
 
     static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, PostgresSpec.Storage storage) {
@@ -79,37 +74,10 @@ final class InstancePod {
                 .securityContext(Pods.restrictedPod(USER))
                 .addVolumesItem(volume);
         container(pod)
-                .image(chooseImage(seen, from))
+                .image(InstanceImage.choose(seen, from))
                 .resources(from.resources())
                 .securityContext(Pods.restrictedContainer());
         return pod;
-    }
-
-    /**
-     * Without an image in the template, that of the instances that have none in theirs. Each release of the operator has another
-     * default, which the nodes may lack. If the instances differ, an image that runs is preferred. If all have changed, as a
-     * single instance has after a typo, it is the image that they had before.
-     */
-    private static String chooseImage(Observed<?, ?> seen, PodTemplate template) {
-        return Optional.ofNullable(template.image())
-                .or(() -> seen.owned(V1Pod.class).stream()
-                        .filter(InstancePod::hasDefaultImage)
-                        .max(Comparator.comparing(Pods::isReady))
-                        .map(pod -> container(pod).getImage()))
-                .or(() -> seen.owned(V1Pod.class).stream()
-                        .flatMap(pod -> readFormerDefault(pod).stream())
-                        .findFirst())
-                .orElse(ClusterSpec.IMAGE);
-    }
-
-    private static boolean hasDefaultImage(V1Pod pod) {
-        return PodTemplate.read(pod).map(PodTemplate::image).isEmpty();
-    }
-
-    private static Optional<String> readFormerDefault(V1Pod pod) {
-        return Optional.ofNullable(pod.getMetadata())
-                .map(V1ObjectMeta::getAnnotations)
-                .map(annotations -> annotations.get(FORMER_DEFAULT));
     }
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */
@@ -119,15 +87,12 @@ final class InstancePod {
 
     /** A patch that restarts a pod's container with the image of another template. */
     static Map<String, Object> image(Observed<?, ?> seen, V1Pod pod, PodTemplate template) {
-        String image = chooseImage(seen, template);
+        String image = InstanceImage.choose(seen, template);
         boolean restarts = !image.equals(container(pod).getImage());
         var metadata = new TreeMap<>(PodTemplate.read(pod).orElse(template).metadata(template));
         var annotations = new HashMap<String, @Nullable Object>();
         annotations.put(PodTemplate.ANNOTATION, template.json());
         annotations.put(PodState.REPLACED, restarts ? PodState.container(pod).orElse(null) : null);
-        if (hasDefaultImage(pod) && !ClusterSpec.IMAGE.equals(container(pod).getImage())) {
-            annotations.put(FORMER_DEFAULT, container(pod).getImage());
-        }
         metadata.put("annotations", annotations);
         return Map.of(
                 "metadata",

@@ -93,6 +93,12 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
 
     private static Plan<PostgresStatus> change(
             Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan, Decision decision) {
+        // last, so that a failover does not depend on that write
+        return InstanceImage.rememberDefault(seen, move(seen, plan, decision));
+    }
+
+    private static Plan<PostgresStatus> move(
+            Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan, Decision decision) {
         if (decision.move() instanceof Decision.Update update) {
             var updated = plan.apply(AgentConfig.write(ClusterResources.designation(seen), update.designation()));
             return decision.serving()

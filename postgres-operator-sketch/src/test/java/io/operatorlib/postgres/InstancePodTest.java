@@ -2,7 +2,6 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -11,7 +10,9 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.Resource;
+import io.operatorlib.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,11 +21,14 @@ import org.junit.jupiter.api.Test;
 
 class InstancePodTest {
     private static Observed<ClusterSpec, PostgresStatus> observe(ClusterSpec spec, V1Pod... pods) {
+        return observation(spec, pods).build();
+    }
+
+    private static Observed.Builder<ClusterSpec, PostgresStatus> observation(ClusterSpec spec, V1Pod... pods) {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
         return Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
                 .owned(V1PersistentVolumeClaim.class, List.of())
-                .owned(V1Pod.class, List.of(pods))
-                .build();
+                .owned(V1Pod.class, List.of(pods));
     }
 
     private static V1PodSpec of(ClusterSpec spec, V1Pod... present) {
@@ -93,21 +97,35 @@ class InstancePodTest {
     }
 
     @Test
-    void aSingleInstanceReturnsToItsFormerDefaultWhenWrongImagesAreReverted() {
-        V1Pod pod = instance("db-1", null, "former-default");
-        for (String typo : List.of("typo", "another-typo")) {
-            var patch = InstancePod.image(observe(spec(null), pod), pod, ClusterFixture.template(typo, 7));
-            new Gson()
-                    .toJsonTree(patch.get("metadata"))
-                    .getAsJsonObject()
-                    .getAsJsonObject("annotations")
-                    .asMap()
-                    .forEach((name, value) ->
-                            Objects.requireNonNull(pod.getMetadata()).putAnnotationsItem(name, value.getAsString()));
-            InstancePod.container(pod).image(typo);
-        }
+    void onlyTheDefaultOfAnotherReleaseIsRemembered() {
+        var former = observe(spec(null), instance("db-1", null, "former-default"));
+        var current = observe(spec(null), instance("db-1", null, ClusterSpec.IMAGE));
 
-        var revert = InstancePod.image(observe(spec(null), pod), pod, PodTemplate.of(spec(null)));
+        assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus()).steps())
+                .containsExactly(new Step.Remember("default-image", "former-default"));
+        assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).steps())
+                .isEmpty();
+    }
+
+    @Test
+    void aSingleInstanceGetsItsFormerDefaultInANewPod() {
+        var seen = observation(spec(null))
+                .remembered("default-image", "former-default")
+                .build();
+
+        V1Pod pod = InstancePod.pod(seen, "db-1", PodTemplate.of(spec(null)));
+
+        assertThat(InstancePod.container(pod).getImage()).isEqualTo("former-default");
+    }
+
+    @Test
+    void aSingleInstanceReturnsToItsFormerDefaultWhenAWrongImageIsReverted() {
+        V1Pod pod = instance("db-1", "typo", "typo");
+        var seen = observation(spec(null), pod)
+                .remembered("default-image", "former-default")
+                .build();
+
+        var revert = InstancePod.image(seen, pod, PodTemplate.of(spec(null)));
 
         assertThat(revert.get("spec")).asString().contains("image=former-default");
     }

@@ -135,6 +135,11 @@ public final class Store {
         return new Snapshot(revision, new TreeMap<>(range(table(resource).live, prefix)));
     }
 
+    /** The current object with a key, as a list. */
+    public synchronized Snapshot listOne(String resource, String key) {
+        return new Snapshot(revision, new TreeMap<>(table(resource).live.subMap(key, true, key, true)));
+    }
+
     /** The objects under a prefix at a past revision; null if its history is no longer kept. */
     public synchronized @Nullable Snapshot list(String resource, String prefix, long at) {
         Table table = table(resource);

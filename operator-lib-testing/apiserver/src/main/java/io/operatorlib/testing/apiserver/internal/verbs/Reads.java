@@ -17,10 +17,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The verbs get and list. */
 public final class Reads {
+    /** As in Kubernetes, a list with this field selector reads one key. */
+    private static final Pattern ONE_NAME = Pattern.compile("metadata\\.name==?([^,]+)");
+
     private final Store store;
 
     Reads(Store store) {
@@ -117,7 +122,11 @@ public final class Reads {
         Selector selector = Selector.of(call, kind);
         String prefix = prefix(call, kind);
         From from = from(call);
-        Store.Snapshot snapshot = snapshot(Versions.stored(kind), prefix, from);
+        Matcher name = ONE_NAME.matcher(call.query("fieldSelector"));
+        boolean single = name.matches() && from.revision() <= 0 && (!kind.namespaced() || !prefix.isEmpty());
+        Store.Snapshot snapshot = single
+                ? store.listOne(Versions.stored(kind), Versions.key(kind, call.namespace(), name.group(1)))
+                : snapshot(Versions.stored(kind), prefix, from);
         return Reply.ok(page(call, kind, selector, snapshot, from));
     }
 

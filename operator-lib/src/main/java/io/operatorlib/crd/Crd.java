@@ -5,8 +5,10 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
+import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +75,9 @@ public final class Crd {
 
     /**
      * Adds a version that is served and not stored. Its schema is that of its types. A spec is optional unless the version
-     * is {@link CrdVersion#strict}. If its status type has conditions, they keep their form.
+     * is {@link CrdVersion#strict}. If its status type has conditions, they keep their form: that of the type, or that of
+     * the installed CRD if the version has been its hub.
+     *
      * @throws IllegalArgumentException if the version belongs to another kind, or was added already
      */
     public Crd spoke(CrdVersion version) {
@@ -331,6 +335,21 @@ public final class Crd {
         }
         var spokes = settings.spokes().stream().map(spoke -> spoke.withNamesOf(live));
         return new Crd(hub.withNamesOf(live), settings.withSpokes(spokes.toList()));
+    }
+
+    /** This CRD with the conditions of a hub in each spoke that has them in the live one, so that a rollback can write a status. */
+    Crd withConditionsOf(LiveCrd live) {
+        var installed = new CrdManifest(live.json());
+        var own = new CrdManifest(tree());
+        List<CrdVersion> spokes = settings.spokes().stream()
+                .map(spoke -> {
+                    String version = spoke.kind().version();
+                    return KindSchema.losesHubConditions(installed.schema(version), own.schema(version))
+                            ? spoke.asFormerHub()
+                            : spoke;
+                })
+                .toList();
+        return spokes.equals(settings.spokes()) ? this : with(settings.withSpokes(spokes));
     }
 
     boolean adopts() {

@@ -181,7 +181,7 @@ public final class CrdFollower {
 
     /** Compares the live CRD with what the operator needs. At startup that may be less than its own CRD has. */
     private Known compare(Crd crd, LiveCrd live, Known known) {
-        JsonObject own = crd.tree();
+        JsonObject own = crd.withConditionsOf(live).tree();
         if (CrdCompatibility.between(own, live.json()).compatible()) {
             return new Known(own, true);
         }

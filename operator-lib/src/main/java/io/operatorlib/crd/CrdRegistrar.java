@@ -136,7 +136,7 @@ public final class CrdRegistrar {
     }
 
     private static CrdCompatibility compare(LiveCrd live, Crd crd) {
-        return CrdCompatibility.between(live.json(), crd.withNamesOf(live));
+        return CrdCompatibility.between(live.json(), crd.withNamesOf(live).withConditionsOf(live));
     }
 
     /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
@@ -156,7 +156,7 @@ public final class CrdRegistrar {
         }
         LiveCrd live = seen.get();
         CrdCompatibility report = compare(live, crd);
-        crd = crd.withNamesOf(live);
+        crd = crd.withNamesOf(live).withConditionsOf(live);
         if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsAnnotations(crd))) {
             return seen;
         }

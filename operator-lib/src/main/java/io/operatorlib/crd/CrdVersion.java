@@ -127,6 +127,10 @@ public final class CrdVersion {
                 .plus(InstalledSchema.inCrd(kind, live.json()).findJavaNames().keySet())));
     }
 
+    CrdVersion asFormerHub() {
+        return with(settings.withFormerHub(true));
+    }
+
     boolean isServed() {
         return settings.served();
     }
@@ -151,6 +155,9 @@ public final class CrdVersion {
                 "openAPIV3Schema",
                 new KindSchema(kind, hub, hub || settings.strict(), settings.preserving())
                         .tree(settings.description(), settings.rules(), settings.names()));
+        if (settings.formerHub()) {
+            KindSchema.addHubConditions(schema.getAsJsonObject("openAPIV3Schema"));
+        }
         var json = new JsonObject();
         json.addProperty("name", kind.version());
         json.addProperty("served", settings.served());

@@ -43,6 +43,12 @@ abstract class CrdVersionSettings {
         return false;
     }
 
+    /** Whether the version keeps the conditions of a hub as a spoke. */
+    @Value.Default
+    boolean formerHub() {
+        return false;
+    }
+
     @Value.Default
     boolean served() {
         return true;

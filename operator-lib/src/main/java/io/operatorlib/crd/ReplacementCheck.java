@@ -68,7 +68,7 @@ final class ReplacementCheck {
             return "install revision " + crd.oldestRevision() + " first, and let its migrations complete";
         }
         if (report.changes(Impact.BREAKING).stream().anyMatch(StorageDiff::needsConversion)) {
-            return "add a conversion between the versions, or name the fields that may be lost in Crd.dropping";
+            return StorageDiff.advise(report.changes(Impact.BREAKING));
         }
         var manifest = new CrdManifest(live.json());
         if (!new CrdManifest(crd.tree()).versions().containsAll(manifest.stored())) {

@@ -85,11 +85,10 @@ public record CrdRegistration(
         }
     }
 
-    private static boolean tryRegister(
-            CrdRegistrar registrar, Crd crd, InstalledCrds installed, Consumer<String> problem)
+    private boolean tryRegister(CrdRegistrar registrar, Crd crd, InstalledCrds installed, Consumer<String> problem)
             throws InterruptedException {
         try {
-            registrar.register(crd, json -> installed.update(crd, json));
+            registrar.register(crd, json -> installed.update(crd, json, scope));
             problem.accept("");
             return true;
         } catch (CrdException e) {

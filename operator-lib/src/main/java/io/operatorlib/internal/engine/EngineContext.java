@@ -84,7 +84,7 @@ final class EngineContext {
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced);
-        this.rewrites = new RewriteGuard(unfenced);
+        this.rewrites = new RewriteGuard(unfenced, operator);
         this.installed = new InstalledCrds(rewrites, scheduler);
         var primary = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))
@@ -106,11 +106,13 @@ final class EngineContext {
                 controllers.stream().map(NamedReconciler::nameOf).toList(),
                 adoptions);
         var shard = Optional.ofNullable(settings.shard());
-        this.claims = shard.map(own -> new Claims(own, client, threads, namespaces, readiness, operator));
+        this.claims = shard.map(
+                own -> new Claims(own, client, threads, namespaces, readiness, operator, rewrites::findObstacle));
         this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));
         this.foreignClaims = shard.isPresent()
                 ? Optional.empty()
-                : Optional.of(new ForeignClaims(operator, settings.election(), client, threads, namespaces, readiness));
+                : Optional.of(new ForeignClaims(
+                        operator, settings.election(), client, threads, namespaces, readiness, rewrites::findObstacle));
         this.precedence = settings.precedence(unfenced, scheduler);
         this.marks = new CleanupMarks(operator, settings.namespaceLabels(), controllers, caches, client);
         for (KindRef kind : new LinkedHashSet<>(primary)) {

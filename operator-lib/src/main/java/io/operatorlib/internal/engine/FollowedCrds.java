@@ -94,7 +94,10 @@ final class FollowedCrds {
                     scheduler,
                     registration.fieldManager(),
                     registration.policy(),
-                    listener(json -> installed.update(crd, json), KindRef.of(crd.kind()), listVersions(crd)));
+                    listener(
+                            json -> installed.update(crd, json, registration.scope()),
+                            KindRef.of(crd.kind()),
+                            listVersions(crd)));
             tasks.add(scheduler.fork("crd-" + crd.kind().plural(), () -> {
                 try {
                     follower.follow(

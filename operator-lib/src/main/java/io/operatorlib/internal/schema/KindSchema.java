@@ -119,6 +119,39 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
         return conditions;
     }
 
+    /**
+     * Tells whether the installed schema of a version has the conditions of a hub, and its schema as a spoke has another form of them.
+     * After a rollback an operator writes its conditions in this version again, and the form of the author's type may refuse them.
+     */
+    public static boolean losesHubConditions(JsonObject installed, JsonObject spoke) {
+        JsonObject own = Json.object(statusFields(spoke), "conditions");
+        return areOfHub(Json.object(statusFields(installed), "conditions"))
+                && !areOfHub(own)
+                && Json.object(own, "items", "properties").has("type");
+    }
+
+    /** Gives the conditions of a hub to the schema of a spoke, which the caller owns. */
+    public static void addHubConditions(JsonObject spoke) {
+        JsonObject fields = statusFields(spoke);
+        fields.add("conditions", conditions(Json.object(fields, "conditions", "items")));
+    }
+
+    /** The fields that a schema requires of each condition, and that the conditions of this library lack. */
+    public static List<String> findRequiredExtras(JsonObject schema) {
+        return Json.list(statusFields(schema), "conditions", "items", "required").stream()
+                .map(name -> ".status.conditions[]." + name.getAsString())
+                .filter(path -> !isStandardStatus(path))
+                .toList();
+    }
+
+    private static boolean areOfHub(JsonObject conditions) {
+        return Json.text(conditions, "description").equals(Json.text(Json.parse(CONDITIONS), "description"));
+    }
+
+    private static JsonObject statusFields(JsonObject schema) {
+        return Json.object(schema, "properties", "status", "properties");
+    }
+
     /** Tells whether a schema is the one that all releases of this library give to {@code observedGeneration}. */
     static boolean isOwnGeneration(JsonObject schema) {
         return Json.equal(schema, Json.parse(OBSERVED_GENERATION));

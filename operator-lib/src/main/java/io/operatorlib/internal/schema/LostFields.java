@@ -2,6 +2,7 @@ package io.operatorlib.internal.schema;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LostFields(JsonObject source, DroppedFields dropped) {
     private static final JsonObject ANYTHING = Json.parse("{\"" + TypeLimits.PRESERVING + "\":true}");
+    private static final Set<String> ZERO_VALUES = Set.of("0", "false", "\"\"");
     private static final Set<String> NEVER_PRUNED = Set.of("apiVersion", "kind", "metadata");
 
     /** The fields for which another schema has no place. If there are none, pruning takes nothing from any object. */
@@ -40,6 +42,27 @@ public record LostFields(JsonObject source, DroppedFields dropped) {
         var lost = new TreeSet<String>();
         compareValues(before, after, source, "", lost);
         return withoutExcused(lost);
+    }
+
+    /** The fields of an object that a later form of it lacks. A Go program leaves out zero values, so these do not count. */
+    public List<String> findRemoved(JsonObject before, JsonObject after) {
+        return findChanged(keepRemoved(before, after).getAsJsonObject(), after);
+    }
+
+    private static JsonElement keepRemoved(JsonElement before, @Nullable JsonElement after) {
+        if (before instanceof JsonObject object && after instanceof JsonObject kept) {
+            var removed = new JsonObject();
+            object.asMap().forEach((name, value) -> removed.add(name, keepRemoved(value, kept.get(name))));
+            return removed;
+        }
+        if (before instanceof JsonArray list && after instanceof JsonArray kept) {
+            var removed = new JsonArray();
+            for (int i = 0; i < list.size(); i++) {
+                removed.add(keepRemoved(list.get(i), i < kept.size() ? kept.get(i) : null));
+            }
+            return removed;
+        }
+        return after != null || ZERO_VALUES.contains(before.toString()) ? JsonNull.INSTANCE : before;
     }
 
     private List<String> withoutExcused(Set<String> paths) {

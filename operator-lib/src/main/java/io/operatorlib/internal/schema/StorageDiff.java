@@ -10,11 +10,25 @@ import java.util.TreeSet;
 
 /** What a new CRD does to the objects that are stored in another version than its hub. */
 public record StorageDiff(CrdManifest before, CrdManifest after) {
+    private static final String LOST = "lost";
     private static final String UNCONVERTED = " without a conversion";
 
     /** Tells whether a change is one of this class that a conversion webhook would prevent. */
     public static boolean needsConversion(CrdChange change) {
         return change.what().endsWith(UNCONVERTED);
+    }
+
+    /** Tells whether {@code Crd.dropping} excuses a change. A value of another type is not pruned, so it cannot be dropped. */
+    public static boolean isDroppable(CrdChange change) {
+        return change.what().equals(SchemaDiff.FIELD_REMOVED) || change.what().startsWith(LOST);
+    }
+
+    /** What to do about breaking changes of which one {@link #needsConversion}. */
+    public static String advise(List<CrdChange> breaking) {
+        return "add a conversion between the versions"
+                + (breaking.stream().allMatch(StorageDiff::isDroppable)
+                        ? ", or name the fields that may be lost in Crd.dropping"
+                        : "");
     }
 
     List<CrdChange> changes() {
@@ -57,7 +71,7 @@ public record StorageDiff(CrdManifest before, CrdManifest after) {
                 new LostFields(removeUnnamed(lost.source()), lost.dropped()).findMissingIn(after.schema(hub));
         for (String path : lost.findMissingIn(after.schema(hub))) {
             Impact impact = named.contains(path) ? Impact.BREAKING : Impact.RISKY;
-            changes.add(new CrdChange(impact, version + " " + path, "lost" + when));
+            changes.add(new CrdChange(impact, version + " " + path, LOST + when));
         }
         var differences = new ArrayList<CrdChange>();
         new SchemaDiff(version, differences).compare(before.schema(version), after.schema(hub), "");

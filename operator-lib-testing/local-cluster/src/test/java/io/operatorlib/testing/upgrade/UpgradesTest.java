@@ -4,10 +4,19 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.internal.state.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +89,30 @@ class UpgradesTest {
     void anExpectedRefusalLetsTheUpgradeGoOnWithTheNewCrd() {
         Upgrades.verify(
                 ShopRelease.DROPPED_FIELD.scenario(), FIRST, "refused CustomResourceDefinition shops.example.com");
+    }
+
+    record Size(int size) {}
+
+    record OwnCondition(String type, String status, String severity) {}
+
+    record OwnStatus(List<OwnCondition> conditions) {}
+
+    private static ChaosScenario<SimCluster> storingIn(String version, String other) {
+        var hub = Kind.of("example.com", version, "Box", Size.class, OwnStatus.class);
+        var spoke = Kind.of("example.com", other, "Box", Size.class, OwnStatus.class);
+        return ChaosScenario.ofOperator(
+                        "box",
+                        () -> Operator.named("box")
+                                .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)))
+                                .controller(Controller.of(hub).reconcile(seen -> Plan.of(new OwnStatus(List.of())))))
+                .given("{apiVersion: example.com/" + version + ", kind: Box, metadata: {name: a}, spec: {size: 1}}");
+    }
+
+    @Test
+    void theConditionsThatAFormerHubKeepsAreNoRefusalOfTheNewCrd() {
+        Upgrades.record(storingIn("v1", "v2"), folder.resolve("1.yaml"));
+
+        Upgrades.verify(storingIn("v2", "v1"), folder);
     }
 
     @Test

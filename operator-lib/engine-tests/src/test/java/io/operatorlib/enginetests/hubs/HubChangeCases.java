@@ -10,6 +10,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
@@ -25,22 +26,34 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Releases that move the storage of {@link Notes} to v2, on any API server. */
 abstract class HubChangeCases {
     static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
 
-    /** Half of them are more than a page, so that the second operator has something to skip. */
-    private static final int RESOURCES = Integer.getInteger("operatorlib.crd.migrated", 240);
+    /**
+     * The numbers of resources that are migrated under a writer. Half of them are more than a page, so that the second operator has
+     * something to skip. Several numbers, as in {@code 1000,10000}, also print their {@link MigrationCosts}.
+     */
+    static final List<Integer> SIZES = Stream.of(
+                    System.getProperty("operatorlib.crd.migrated", "240").split(",", -1))
+            .map(Integer::valueOf)
+            .toList();
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2).plusSeconds(RESOURCES / 4);
+    private static final Duration PATIENCE = Duration.ofMinutes(2).plusSeconds(Collections.max(SIZES) / 4);
 
     final Notes notes;
     private @Nullable RunningOperator running;
@@ -67,6 +80,40 @@ abstract class HubChangeCases {
         awaitMigration();
         awaitReconciledIn("v2", "full");
         assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @Test
+    void aRollbackOfAPromotionWritesAStatusWithItsOwnConditions() throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.promoted()).controller(Notes.controller(notes.v2())));
+        awaitMigration();
+        awaitReconciledIn("v2", "full");
+        upgrade(converting(notes.promoted())); // a restart finds v1 as a spoke
+
+        upgrade(converting(notes.added()).controller(Notes.controller(notes.v1())));
+        await(() -> create("late", "size: 1"));
+
+        awaitReconciledIn("v1", "full");
+        awaitReconciledIn("v1", "late");
+        assertThat(Json.objects(client().get(KindRef.of(notes.v1()), key("late")), "status", "conditions"))
+                .extracting(condition -> Json.text(condition, "reason"))
+                .containsExactly("Reconciled");
+    }
+
+    @Test
+    void aConvertedValueForWhichTheInstalledHubHasNoPlaceStopsEveryWrite() throws InterruptedException {
+        record Narrow(@Nullable Integer size) {}
+        storeInV1();
+        Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
+        install(Crd.hub(notes.kind("v2", Narrow.class))
+                .spoke(CrdVersion.of(notes.v1()))
+                .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
+        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+
+        awaitReconciledIn("v2", "plain");
+        assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
+        awaitWarning();
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
     }
 
     @Test
@@ -102,13 +149,20 @@ abstract class HubChangeCases {
     }
 
     @Test
-    void aVersionThatCannotBeReadIsNotMigratedBlindly() throws InterruptedException {
+    void aVersionThatCannotBeReadIsNotRewrittenBlindly() throws InterruptedException {
         storeInV1();
         install(notes.promoted());
         assertThatThrownBy(() -> register(notes.unserved())).hasMessageContaining("v1 .spec.message: lost");
         install(notes.unserved());
 
         assertThatMigrationStops(notes.unserved(), "default/full: .spec.message of v1 may be lost", "default/plain: ");
+
+        upgrade(operator(notes.unserved()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+        await(() -> assertThat(read(notes.v2(), "plain", "status", "writtenIn")).isEqualTo("v2"));
+        awaitWarning(".spec.message of v1 may be lost");
+        stopOperator();
+        install(notes.promoted());
+        await(() -> assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello"));
     }
 
     @Test
@@ -129,34 +183,36 @@ abstract class HubChangeCases {
                 .hasMessageContaining("install revision 4 first");
     }
 
-    @Test
-    void anOperatorThatIsKilledHalfwayUnderAWriterLosesNoValue() throws InterruptedException {
+    @ParameterizedTest
+    @FieldSource("SIZES")
+    @Execution(ExecutionMode.SAME_THREAD)
+    void anOperatorThatIsKilledHalfwayUnderAWriterLosesNoValue(int resources) throws InterruptedException {
         storeInV1();
         var declared = new HashMap<>(Map.of("full", "hello", "plain", ""));
-        for (int i = 0; declared.size() < RESOURCES; i++) {
+        for (int i = 0; declared.size() < resources; i++) {
             create("note-" + i, "message: first-" + i);
             declared.put("note-" + i, "first-" + i);
         }
         var edits = new AtomicInteger();
         Runnable writer = () -> {
             int edit = edits.incrementAndGet();
-            String name = "note-" + (edit * 7919L % (RESOURCES - 2));
+            String name = "note-" + (edit * 7919L % (resources - 2));
             boolean old = edit % 2 == 0;
             var patch = Json.parse("{spec: {%s: edit-%d}}".formatted(old ? "message" : "text", edit));
             client().mergePatch(KindRef.of(old ? notes.v1() : notes.v2()), key(name), patch, "writer");
             declared.put(name, "edit-" + edit);
         };
-        var traffic = new MigrationTraffic();
+        var traffic = new MigrationTraffic(SIZES.size() > 1 ? new MigrationCosts(resources)::record : writes -> {});
         long began = scheduler().nanoTime();
 
-        upgrade(converting(notes.promoted()), api -> traffic.until(RESOURCES / 2, api));
+        upgrade(converting(notes.promoted()), api -> traffic.until(resources / 2, api));
         await(() -> assertThat(traffic.writes).hasPositiveValue());
         await(() -> {
             writer.run();
-            assertThat(traffic.writes).hasValue(RESOURCES / 2);
+            assertThat(traffic.writes).hasValue(resources / 2);
         });
         String progress = Json.text(installed().json(), "metadata", "annotations", "operatorlib.io/storage-migration");
-        assertThat(Json.number(0, Json.parse(progress), "done")).isGreaterThanOrEqualTo(RESOURCES / 2 - 100);
+        assertThat(Json.number(0, Json.parse(progress), "done")).isGreaterThanOrEqualTo(resources / 2 - 100);
         assertThat(installed().stored()).contains("v1");
         upgrade(converting(notes.promoted()), api -> traffic.until(Integer.MAX_VALUE, api));
         await(() -> {
@@ -165,7 +221,7 @@ abstract class HubChangeCases {
         });
         System.out.printf(
                 "migration: resources=%d edits=%s reads=%s dryRuns=%s writes=%s largestPage=%s seconds=%.0f%n",
-                RESOURCES,
+                resources,
                 edits,
                 traffic.reads,
                 traffic.dryRuns,
@@ -181,8 +237,8 @@ abstract class HubChangeCases {
                         note -> found.put(Json.key(note).name(), Json.text(note, "spec", "text")));
         assertThat(found).isEqualTo(declared);
         assertThat(traffic.largestPage).hasValue(100);
-        assertThat(traffic.writes).as("at most one page twice").hasValueLessThanOrEqualTo(RESOURCES + 100);
-        assertThat(traffic.reads.get() + traffic.dryRuns.get()).isLessThan((int) (2.1 * (RESOURCES + 100)));
+        assertThat(traffic.writes).as("at most one page twice").hasValueLessThanOrEqualTo(resources + 100);
+        assertThat(traffic.reads.get() + traffic.dryRuns.get()).isLessThan((int) (2.1 * (resources + 100)));
     }
 
     KubeClient client() {
@@ -208,7 +264,7 @@ abstract class HubChangeCases {
         create("plain", "size: 1");
     }
 
-    private void create(String name, String spec) {
+    void create(String name, String spec) {
         var note = Json.parse("{metadata: {name: %s}, spec: {%s}}".formatted(name, spec));
         client().create(KindRef.of(notes.v1()), "default", note, "user");
     }
@@ -221,7 +277,7 @@ abstract class HubChangeCases {
         return Json.text(client().get(KindRef.of(version), key(name)), path);
     }
 
-    private void register(Crd crd) throws InterruptedException {
+    void register(Crd crd) throws InterruptedException {
         new CrdRegistrar(api(), scheduler(), "notes").register(crd);
     }
 
@@ -275,12 +331,14 @@ abstract class HubChangeCases {
     }
 
     void awaitWarning() throws InterruptedException {
+        awaitWarning(".spec.message of v1 would be lost");
+    }
+
+    private void awaitWarning(String text) throws InterruptedException {
         await(() -> {
             var events = new ArrayList<String>();
             client().list(ListQuery.all(KindRef.assumed("v1", "Event")), event -> events.add(event.toString()));
-            assertThat(events)
-                    .anySatisfy(
-                            event -> assertThat(event).contains(notes.group(), ".spec.message of v1 would be lost"));
+            assertThat(events).anySatisfy(event -> assertThat(event).contains(notes.group(), text));
         });
     }
 

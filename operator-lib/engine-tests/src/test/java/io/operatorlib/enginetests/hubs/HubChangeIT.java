@@ -6,10 +6,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.Conversion;
-import io.operatorlib.crd.ConversionWebhook;
-import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -19,7 +15,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,20 +73,6 @@ class HubChangeIT extends HubChangeCases {
     @Override
     String route(Conversion<?, ?> conversion) {
         return "https://127.0.0.1:" + port;
-    }
-
-    @Test
-    void aConvertedValueForWhichTheInstalledHubHasNoPlaceStopsTheMigration() throws InterruptedException {
-        record Narrow(@Nullable Integer size) {}
-        storeInV1();
-        Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
-        install(Crd.hub(notes.kind("v2", Narrow.class))
-                .spoke(CrdVersion.of(notes.v1()))
-                .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
-        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK));
-
-        assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
-        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
     }
 
     @Test

@@ -1,14 +1,17 @@
 package io.operatorlib.enginetests.hubs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.Shard;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
@@ -29,14 +32,18 @@ import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HubChangeTest extends HubChangeCases {
+    private static final String REFUSAL = "{\"kind\":\"Status\",\"message\":\"v1 is deprecated\"}";
+
     private final Sim sim = Sim.seeded(1);
     private final ApiServer server = ApiServer.create(sim.scheduler());
     private int releases;
@@ -152,12 +159,42 @@ class HubChangeTest extends HubChangeCases {
     @ValueSource(ints = {400, 403})
     void aPolicyAgainstWritesInTheOldVersionDoesNotStopTheMigration(int code) throws InterruptedException {
         storeInV1();
-        upgrade(converting(notes.promoted()), api -> new KubeApi() {
+        upgrade(converting(notes.promoted()), admitInV1(request -> ApiResponse.of(code, REFUSAL)));
+
+        awaitMigration();
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, true, false", "true, false, true", "false, false, true"})
+    void anAdmissionWebhookIsNotTakenForALoss(boolean mutating, boolean ownConversion, boolean mayWriteStatus)
+            throws InterruptedException {
+        storeInV1();
+        Crd crd = notes.promoted();
+        Operator operator = ownConversion
+                ? converting(crd)
+                : operator(crd.convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
+        String mutation = "{\"spec\":{\"message\":\"stamped\"}}";
+
+        upgrade(
+                mayWriteStatus ? operator.controller(Notes.controller(notes.v2())) : operator,
+                admitInV1(request -> mutating
+                        ? api().send(request.withBody("application/merge-patch+json", mutation))
+                        : ApiResponse.of(403, REFUSAL)));
+
+        awaitMigration();
+        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+    }
+
+    /** Answers the patches that an admission rule for {@code notes} in v1 matches. */
+    private UnaryOperator<KubeApi> admitInV1(Function<ApiRequest, ApiResponse> admission) {
+        return api -> new KubeApi() {
             @Override
             public ApiResponse send(ApiRequest request) {
                 return request.method() == ApiRequest.Method.PATCH
                                 && request.path().contains(notes.v1().apiVersion())
-                        ? ApiResponse.of(code, "{\"kind\":\"Status\",\"message\":\"v1 is deprecated\"}")
+                                && !request.path().endsWith("/status")
+                        ? admission.apply(request)
                         : api.send(request);
             }
 
@@ -165,22 +202,134 @@ class HubChangeTest extends HubChangeCases {
             public ApiWatch watch(ApiRequest request) {
                 return api.watch(request);
             }
-        });
-
-        awaitMigration();
-        assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
+        };
     }
 
     @Test
-    void aRollbackOfAPromotionWritesAStatusWithItsOwnConditions() throws InterruptedException {
+    void aForeignConversionHoldsOnlyTheResourceWhoseValueItRemoves() throws InterruptedException {
         storeInV1();
-        upgrade(converting(notes.promoted()).controller(Notes.controller(notes.v2())));
-        awaitMigration();
-        awaitReconciledIn("v2", "full");
+        create("zero", "size: 0");
+        server.webhooks((config, review) -> convertCarelessly(Json.object(Json.parse(review), "request")));
+        Crd crd = notes.promoted().convertedBy(ConversionWebhook.url("https://notes.invalid:9443"));
 
-        upgrade(converting(notes.added()).controller(Notes.controller(notes.v1())));
+        upgrade(operator(crd).controller(Notes.controller(notes.v2())));
+
+        awaitReconciledIn("v2", "plain");
+        awaitReconciledIn("v2", "zero");
+        awaitWarning();
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+    }
+
+    /** Forgets the message, leaves out a size of 0, and rounds any other up to 10. */
+    private static String convertCarelessly(JsonObject request) {
+        for (JsonObject note : Json.objects(request, "objects")) {
+            note.add("apiVersion", request.get("desiredAPIVersion"));
+            note.add("spec", Json.parse(Json.number(0, note, "spec", "size") == 0 ? "{}" : "{size: 10}"));
+        }
+        return Json.parse("""
+                {apiVersion: 'apiextensions.k8s.io/v1', kind: ConversionReview,
+                 response: {uid: %s, result: {status: Success}, convertedObjects: %s}}
+                """.formatted(request.get("uid"), request.get("objects")))
+                .toString();
+    }
+
+    @Test
+    void aResourceThatWasWrittenInTheHubIsNotHeldForAVersionThatCannotBeRead() throws InterruptedException {
+        storeInV1();
+        install(notes.unserved());
+        client().mergePatch(
+                        KindRef.of(notes.v2()),
+                        new ResourceKey("default", "full"),
+                        Json.parse("{spec: {text: hi}}"),
+                        "editor");
+
+        upgrade(operator(notes.unserved()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+
+        await(() -> assertThat(read(notes.v2(), "full", "status", "writtenIn")).isEqualTo("v2"));
+    }
+
+    @Test
+    void aShardDoesNotClaimAResourceThatWouldLoseAValue() throws InterruptedException {
+        storeInV1();
+        install(notes.promoted());
+        Operator operator =
+                operator(notes.promoted()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2()));
+        sim.process(
+                "shard",
+                this::api,
+                ports -> operator.shard(Shard.named("rest").withLabels("!region"))
+                        .start(ports.environment()));
+
+        awaitReconciledIn("v2", "plain");
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+
+        install(notes.promoted().dropping(".spec.message"));
+        awaitReconciledIn("v2", "full");
+    }
+
+    @Test
+    void theClaimOfAFormerShardStaysOnAResourceThatWouldLoseAValue() throws InterruptedException {
+        storeInV1();
+        Operator shard = operator(notes.first())
+                .controller(Notes.controller(notes.v1()))
+                .shard(Shard.named("rest").withLabels("!region"));
+        upgrade(shard, any -> api());
+        awaitReconciledIn("v1", "full");
+        stopOperator();
+        install(notes.promoted());
+
+        upgrade(
+                operator(notes.promoted()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())),
+                any -> api());
+
+        awaitReconciledIn("v2", "plain");
+        awaitWarning();
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+    }
+
+    @Test
+    void underAPrintedCrdARollbackWritesConditionsWhoseFurtherFieldsAreOptional() throws InterruptedException {
+        record Lenient(String type, String status, @Nullable String severity) {}
+        record Status(String writtenIn, List<Lenient> conditions) {}
+        storeInV1();
+        var v1 = Kind.of(notes.group(), "v1", "Note", Notes.OldSpec.class, Status.class);
+        register(Crd.hub(v1).revision(2));
+        install(Crd.hub(notes.kind("v2", Notes.OldSpec.class))
+                .spoke(CrdVersion.of(v1))
+                .revision(3));
+
+        upgrade(operator(notes.first()).controller(Notes.controller(notes.v1())));
 
         awaitReconciledIn("v1", "full");
+    }
+
+    @Test
+    void droppingIsNotAdvisedForAFieldOfAnotherType() throws InterruptedException {
+        record Retyped(@Nullable String message, @Nullable String size) {}
+        register(notes.first());
+        Crd next = Crd.hub(notes.kind("v2", Retyped.class))
+                .spoke(CrdVersion.of(notes.v1()))
+                .revision(2);
+
+        for (Crd crd : List.of(next, next.dropping(".spec.size"))) {
+            assertThatThrownBy(() -> register(crd))
+                    .hasMessageContaining("v1 .spec.size: type changed")
+                    .hasMessageEndingWith("What to do: add a conversion between the versions");
+        }
+    }
+
+    @Test
+    void thePrintedCrdOfTheSameReleaseHoldsNothingAfterAPromotion() throws InterruptedException {
+        storeInV1();
+        Crd crd = notes.promoted().dropping(".spec.message");
+        upgrade(operator(crd));
+        upgrade(operator(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+
+        install(crd);
+        sim.pass(Duration.ofSeconds(5));
+        create("late", "size: 1");
+
+        awaitReconciledIn("v2", "late");
     }
 
     record Author(String name) {}

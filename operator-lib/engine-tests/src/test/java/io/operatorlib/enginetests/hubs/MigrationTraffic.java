@@ -5,6 +5,7 @@ import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /** Counts the requests of an operator for notes, and cuts it off for good after a number of writes, as a kill does. */
 final class MigrationTraffic {
@@ -12,6 +13,13 @@ final class MigrationTraffic {
     final AtomicInteger dryRuns = new AtomicInteger();
     final AtomicInteger writes = new AtomicInteger();
     final AtomicInteger largestPage = new AtomicInteger();
+
+    private final IntConsumer afterWrite;
+
+    /** @param afterWrite receives the number of writes so far, in the thread of the migration */
+    MigrationTraffic(IntConsumer afterWrite) {
+        this.afterWrite = afterWrite;
+    }
 
     KubeApi until(int lastWrite, KubeApi api) {
         return new KubeApi() {
@@ -23,7 +31,11 @@ final class MigrationTraffic {
                 ApiResponse response = api.send(request);
                 if (request.method() == ApiRequest.Method.PATCH
                         && request.path().contains("/notes/")) {
-                    (request.query().containsKey("dryRun") ? dryRuns : writes).incrementAndGet();
+                    if (request.query().containsKey("dryRun")) {
+                        dryRuns.incrementAndGet();
+                    } else {
+                        afterWrite.accept(writes.incrementAndGet());
+                    }
                 } else if (request.method() == ApiRequest.Method.GET
                         && request.path().endsWith("/notes")) {
                     reads.incrementAndGet();

@@ -107,7 +107,15 @@ class RecordedReleasesTest {
         var v2 = NOTES.kind("v2", Retyped.class);
         release(NOTES.first().spoke(CrdVersion.of(v2)));
 
-        assertFails(Crd.hub(v2).spoke(CrdVersion.of(NOTES.v1())).revision(2), "v1 .spec.size: type changed");
+        assertFails(
+                Crd.hub(v2).spoke(CrdVersion.of(NOTES.v1())).revision(2),
+                "v1 .spec.size: type changed",
+                "What to do: add a conversion between the versions. ");
+        assertFails(
+                Crd.hub(NOTES.kind("v1", Retyped.class))
+                        .spoke(CrdVersion.of(v2))
+                        .revision(2),
+                "What to do: keep what that revision allows, or convert to a new version. ");
     }
 
     @Test

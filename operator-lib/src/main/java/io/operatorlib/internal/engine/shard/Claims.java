@@ -23,14 +23,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,11 +79,16 @@ public final class Claims {
     private final CacheReadiness readiness;
     private final String fieldManager;
     private final OtherLeases leases;
+
+    /** Tells why any write would take a value from a resource. */
+    private final Function<ObjectRef, Optional<String>> obstacles;
+
     private final Scheduler.Gate gate;
     private final List<Informer> informers = new ArrayList<>();
     private final Map<ObjectRef, Candidate> candidates = new LinkedHashMap<>();
     private final Set<ObjectRef> unexamined = new LinkedHashSet<>(); // guarded by candidates
     private final Set<ObjectRef> arriving = ConcurrentHashMap.newKeySet();
+    private final Set<ObjectRef> obstructed = new HashSet<>(); // each is logged once
     private final Map<ObjectRef, Long> notBefore = new HashMap<>();
     private final Map<ObjectRef, LeftOver> leftOvers = new LinkedHashMap<>(); // guarded by candidates
 
@@ -107,12 +115,14 @@ public final class Claims {
             Scheduler scheduler,
             SelectedNamespaces namespaces,
             CacheReadiness readiness,
-            String fieldManager) {
+            String fieldManager,
+            Function<ObjectRef, Optional<String>> obstacles) {
         this.shard = shard;
         this.client = client;
         this.scheduler = scheduler;
         this.namespaces = namespaces;
         this.readiness = readiness;
+        this.obstacles = obstacles;
         this.fieldManager = fieldManager;
         this.leases = new OtherLeases(client, scheduler);
         this.gate = scheduler.gate();
@@ -292,6 +302,7 @@ public final class Claims {
         List<Candidate> all;
         synchronized (candidates) {
             all = List.copyOf(candidates.values());
+            obstructed.retainAll(candidates.keySet());
         }
         var vacancies = new LinkedHashMap<ResourceKey, Boolean>();
         var tried = new ArrayList<Candidate>();
@@ -352,6 +363,13 @@ public final class Claims {
 
     /** Returns false if the claim of this version has to be tried again. */
     private boolean writeClaim(ObjectRef resource, String version, boolean isNew, String releasedBy) {
+        Optional<String> obstacle = obstacles.apply(resource);
+        if (obstacle.isPresent()) {
+            if (obstructed.add(resource)) {
+                failed("cannot claim the " + resource.kind().kind() + " " + obstacle.get());
+            }
+            return false;
+        }
         // before the request: its event can be faster than its reply, and the reply can get lost
         boolean added = !isNew && arriving.add(resource);
         try {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -62,6 +63,10 @@ public final class ForeignClaims {
     private final SelectedNamespaces namespaces;
     private final CacheReadiness readiness;
     private final OtherLeases leases;
+
+    /** Tells why any write would take a value from a resource. */
+    private final Function<ObjectRef, Optional<String>> obstacles;
+
     private final Map<ObjectRef, Claim> claimed = new LinkedHashMap<>();
     private final Set<ObjectRef> hidden = new LinkedHashSet<>();
     private @Nullable Consumer<ObjectRef> arrived;
@@ -78,7 +83,8 @@ public final class ForeignClaims {
             KubeClient client,
             Scheduler scheduler,
             SelectedNamespaces namespaces,
-            CacheReadiness readiness) {
+            CacheReadiness readiness,
+            Function<ObjectRef, Optional<String>> obstacles) {
         this.operator = operator;
         this.elected = election != null;
         // an operator's name need not be valid for a Lease
@@ -89,6 +95,7 @@ public final class ForeignClaims {
         this.scheduler = scheduler;
         this.namespaces = namespaces;
         this.readiness = readiness;
+        this.obstacles = obstacles;
         this.leases = new OtherLeases(client, scheduler);
     }
 
@@ -204,6 +211,12 @@ public final class ForeignClaims {
         }
         if (!vacancies.computeIfAbsent(claim.holder(), this::mayHaveStopped)) {
             return false;
+        }
+        if (obstacles.apply(resource).isPresent()) {
+            // as if the write were forbidden: the claim stays, and the controller reports the obstacle
+            synchronized (this) {
+                return claimed.remove(resource, claim);
+            }
         }
         try {
             client.mergePatch(resource.kind(), resource.key(), format.patch(claim.version(), "", ""), operator);

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.versions;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.Scheduler;
 import java.util.Map;
@@ -22,9 +23,9 @@ public final class InstalledCrds {
     }
 
     /** Takes note of a CRD that has just been read. */
-    public void update(Crd crd, String json) {
+    public void update(Crd crd, String json, MigrationScope scope) {
         JsonObject installed = Json.parse(json);
-        guard.update(crd, installed);
+        guard.update(crd, installed, scope.conversionOf(KindRef.of(crd.kind())).isPresent());
         var live = new CrdManifest(installed);
         var now = new Seen(
                 Json.number(0, installed, "metadata", "generation"),

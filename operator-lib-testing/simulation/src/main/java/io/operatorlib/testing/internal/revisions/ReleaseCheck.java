@@ -10,7 +10,9 @@ import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
+import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.LostFields;
+import io.operatorlib.internal.schema.StorageDiff;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,23 @@ public final class ReleaseCheck {
                 problem = checkUpgrade(earlier);
             }
         }
+        warnOfRollback();
         return problem.isPresent() || last.equals(now) ? problem : checkServedVersions(last);
+    }
+
+    /** No failure, because an operator that applies this CRD keeps the conditions of the former hub. */
+    private void warnOfRollback() {
+        recorded.stream().map(Revision::hub).distinct().filter(today::serves).forEach(hub -> {
+            List<String> extras = KindSchema.findRequiredExtras(today.schema(hub));
+            if (!extras.isEmpty()) {
+                LOG.warn(
+                        "under the printed CRD, a rollback to a former hub cannot write its conditions: mark these fields"
+                                + " @Nullable crd={} version={} fields={}",
+                        crd.name(),
+                        hub,
+                        extras);
+            }
+        });
     }
 
     private Optional<String> checkOrder(Revision last) {
@@ -104,18 +122,26 @@ public final class ReleaseCheck {
         }
         return Optional.of("cannot replace its revision " + earlier.number() + ":\n"
                 + breaking.stream().map(change -> "  " + change + "\n").collect(Collectors.joining())
-                + "What to do: " + advise(earlier));
+                + "What to do: " + advise(earlier, breaking));
     }
 
     /** The revisions are compared from the latest one down, so all after the refused one have passed. */
-    private String advise(Revision refused) {
+    private String advise(Revision refused, List<CrdChange> breaking) {
         return recorded.stream()
                 .map(Revision::number)
                 .filter(number -> number > refused.number() && number < now.number())
                 .min(Long::compare)
                 .map(number -> "add .upgradesFrom(" + number + "), and tell your users to install that revision first")
-                .orElse("keep what that revision allows, convert to a new version, or name the fields that may be"
-                        + " lost in Crd.dropping" + ifUnreleased(refused));
+                .orElse(adviseChange(breaking) + ifUnreleased(refused));
+    }
+
+    private static String adviseChange(List<CrdChange> breaking) {
+        if (breaking.stream().anyMatch(StorageDiff::needsConversion)) {
+            return StorageDiff.advise(breaking);
+        }
+        return breaking.stream().allMatch(StorageDiff::isDroppable)
+                ? "keep what that revision allows, convert to a new version, or name the fields that may be lost in Crd.dropping"
+                : "keep what that revision allows, or convert to a new version";
     }
 
     /** Today's CRD with the versions and the hub of a revision that has no manifest. */

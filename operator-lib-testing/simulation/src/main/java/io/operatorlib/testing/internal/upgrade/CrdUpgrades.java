@@ -9,6 +9,8 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.ArrayList;
@@ -48,7 +50,8 @@ final class CrdUpgrades {
     /** What is refused, after the operator has had the time to register its CRDs. */
     List<Disruption> findRefused() {
         var outdated = new ArrayList<Disruption>();
-        for (JsonObject crd : todays) {
+        for (JsonObject fresh : todays) {
+            JsonObject crd = keepHubConditions(fresh);
             findOutdated(crd).ifPresent(live -> {
                 refused.addAll(findBreaking(live, crd));
                 FieldChanges.between(live, crd, "spec")
@@ -68,6 +71,18 @@ final class CrdUpgrades {
         return todays.stream()
                 .flatMap(crd -> apply(crd).map(why -> "the API server refuses " + title(crd) + ": " + why).stream())
                 .toList();
+    }
+
+    /** An operator that has moved the hub leaves the conditions of the former one as they were. */
+    private JsonObject keepHubConditions(JsonObject crd) {
+        var installed = new CrdManifest(admin.find(CRDS, Json.key(crd)).orElse(crd));
+        var expected = new CrdManifest(crd.deepCopy());
+        for (String version : expected.versions()) {
+            if (KindSchema.losesHubConditions(installed.schema(version), expected.schema(version))) {
+                KindSchema.addHubConditions(expected.schema(version));
+            }
+        }
+        return expected.json();
     }
 
     private Optional<JsonObject> findOutdated(JsonObject crd) {

@@ -10,7 +10,11 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.engine.versions.MetadataMigration;
+import io.operatorlib.internal.engine.versions.MigrationScope;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -99,6 +103,23 @@ class RetiredVersionTest {
 
         retirement.checkThatEveryManagerHasItsFields();
         assertThat(server.requests()).extracting(LoggedRequest::status).doesNotContain(403);
+    }
+
+    @Test
+    void aVersionThatOnlyWaitsForTheWebhooksKeepsItsEntries() throws InterruptedException {
+        deprecate();
+        Crd crd = Crd.hub(Websites.V2).spoke(CrdVersion.of(Websites.V1));
+        client.mergePatch(
+                Retirement.CRDS,
+                Retirement.CRD,
+                Json.parse(crd.serving(spoke -> false).json()),
+                "webhook");
+        var migration =
+                new MetadataMigration(server.as(Caller.ADMIN), sim.scheduler(), "websites", MigrationScope.NONE);
+
+        assertThat(migration.run(crd, true)).isTrue();
+
+        assertThat(retirement.namingTheOldVersion()).contains("a");
     }
 
     @Test

@@ -76,8 +76,8 @@ public final class MetadataMigration {
         if (live.isEmpty()) {
             return true;
         }
-        var retired =
-                new RetiredVersions(hub, live.get(), scope.conversionOf(hub).orElse(null));
+        var retired = new RetiredVersions(
+                hub, serveWithheld(crd, live.get()), scope.conversionOf(hub).orElse(null));
         if (retired.include(hub.apiVersion())) {
             return true; // a later release has retired this one's version
         }
@@ -149,6 +149,18 @@ public final class MetadataMigration {
         } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
             LOG.info("the check for retired versions is left to the leader crd={} problem=\"{}\"", crd, e.getMessage());
         }
+    }
+
+    /** A new spoke is not served until every webhook converts it. That is no retirement, which begins with a deprecation. */
+    private static JsonObject serveWithheld(Crd crd, JsonObject live) {
+        JsonObject copy = live.deepCopy();
+        for (JsonObject version : Json.objects(copy, "spec", "versions")) {
+            String name = Json.text(version, "name");
+            if (!name.equals(crd.kind().version()) && crd.serves(name) && !Json.flag(version, "deprecated")) {
+                version.addProperty("served", true);
+            }
+        }
+        return copy;
     }
 
     private List<ResourceKey> list(ListQuery query, Predicate<JsonObject> outdated) {

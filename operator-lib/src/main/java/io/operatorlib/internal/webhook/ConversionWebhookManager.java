@@ -123,7 +123,9 @@ public final class ConversionWebhookManager implements AutoCloseable {
                 new AdmissionService(settings, scheduler, pace.look().plus(pace.heard()));
         this.admission = new AdmissionSync(kube, rules, settings, admissionService);
         var answers = new HashMap<String, UnaryOperator<String>>();
-        answers.put(ConversionServer.PATH, ConversionReviews.of(settings.conversions())::answer);
+        var conversions = ConversionReviews.of(settings.conversions());
+        var undeclared = new UndeclaredFields(converted);
+        answers.put(ConversionServer.PATH, review -> undeclared.removeFrom(conversions.answer(review)));
         var reviews = new AdmissionReviews(rules.webhooks());
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             answers.put(phase.path(), review -> reviews.answer(phase, review));

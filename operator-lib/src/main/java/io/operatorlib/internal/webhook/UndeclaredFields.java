@@ -1,0 +1,82 @@
+package io.operatorlib.internal.webhook;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DroppedFields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Removes fields that a version is known to lack from converted objects. kube-apiserver prunes them itself, except when it converts
+ * for a field manager: then a server-side apply fails with "field not declared in schema".
+ *
+ * <p>These are the dropped fields that an annotation still has, and the standard fields of conditions that only the hub's schema adds
+ * to a shared status type. Any other unknown field stays, because the CRD of a later release may have it.
+ */
+final class UndeclaredFields {
+    private record Target(JsonObject schema, DroppedFields removable) {}
+
+    /** By API version and kind. */
+    private final Map<List<String>, Target> targets = new HashMap<>();
+
+    UndeclaredFields(List<Crd> crds) {
+        for (Crd crd : crds) {
+            var manifest = new CrdManifest(Json.parse(crd.json()));
+            for (CrdVersion version : crd.versions()) {
+                var kind = version.kind();
+                JsonObject schema = manifest.schema(kind.version());
+                var paths = new ArrayList<>(DroppedFields.in(manifest.json()).paths());
+                if (kind.status().equals(crd.kind().status())) {
+                    listConditionFields(manifest.schema(crd.kind().version())).stream()
+                            .filter(name -> !listConditionFields(schema).contains(name))
+                            .forEach(name -> paths.add(".status.conditions[]." + name));
+                }
+                if (!paths.isEmpty()) {
+                    targets.put(List.of(kind.apiVersion(), kind.kind()), new Target(schema, new DroppedFields(paths)));
+                }
+            }
+        }
+    }
+
+    private static Set<String> listConditionFields(JsonObject schema) {
+        return Json.object(schema, "properties", "status", "properties", "conditions", "items", "properties")
+                .keySet();
+    }
+
+    /** @param answer a ConversionReview with its response */
+    String removeFrom(String answer) {
+        if (targets.isEmpty()) {
+            return answer;
+        }
+        JsonObject review = Json.parse(answer);
+        for (JsonObject object : Json.objects(review, "response", "convertedObjects")) {
+            Target target = targets.get(List.of(Json.text(object, "apiVersion"), Json.text(object, "kind")));
+            if (target != null) {
+                remove("", object, target.schema(), target.removable());
+            }
+        }
+        return review.toString();
+    }
+
+    private static void remove(String path, JsonElement value, JsonObject schema, DroppedFields removable) {
+        if (value instanceof JsonArray list) {
+            list.forEach(item -> remove(path + "[]", item, Json.object(schema, "items"), removable));
+        } else if (value instanceof JsonObject map && schema.get("additionalProperties") instanceof JsonObject entry) {
+            map.asMap().values().forEach(part -> remove(path + "{}", part, entry, removable));
+        } else if (value instanceof JsonObject object && schema.get("properties") instanceof JsonObject fields) {
+            if (!Json.flag(schema, "x-kubernetes-preserve-unknown-fields")) {
+                object.keySet().removeIf(name -> !fields.has(name) && removable.covers(path + "." + name));
+            }
+            object.asMap()
+                    .forEach((name, part) -> remove(path + "." + name, part, Json.object(fields, name), removable));
+        }
+    }
+}

@@ -142,6 +142,23 @@ public final class Conversion<S, T> {
         }
     }
 
+    /**
+     * Moves values from the annotation of an object in the hub's version to its fields, if an earlier release could not convert
+     * them and this one can. The operator stores the result before it calls a reconciler that returns plans. Call this method
+     * yourself only if the hub has no such reconciler.
+     *
+     * @param object in JSON
+     * @return an equal object if its annotation is up to date
+     * @throws ConversionException if the object is in another version, or its values cannot be moved
+     */
+    public String refresh(String object) {
+        try {
+            return converter.refresh(Json.parse(object)).toString();
+        } catch (CodecException e) {
+            throw new ConversionException(e.path(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
     JsonObject convert(JsonObject object, String apiVersion) {
         return converter.convert(object, apiVersion);
     }

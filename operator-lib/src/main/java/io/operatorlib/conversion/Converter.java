@@ -3,6 +3,7 @@ package io.operatorlib.conversion;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +14,8 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Flow.</b> spoke → hub → spoke. Each step runs the user's function and checks whether the result converts back
  * to the original. If it does not, the original is preserved in an annotation, a large one as a {@link PartialBody}. If an
- * object has preserved data, {@link Merge} applies the later changes to that data.
+ * object has preserved data, {@link Merge} applies the later changes to that data. If an earlier release has preserved a value
+ * that today's functions convert, the value moves to the hub.
  *
  * <p><b>Guarantees.</b> A round trip through another version without a change returns the original body. In the
  * metadata, only the annotation with the preserved data changes. The result depends only on the object.
@@ -55,14 +57,44 @@ final class Converter {
         if (from.equals(apiVersion)) {
             return object;
         }
+        JsonObject metadata = Json.object(object, "metadata");
         var state = new State(body(object), PreservedData.read(object, annotation));
         if (source.isPresent()) {
-            state = toHub(source.get(), state);
+            state = toHub(source.get(), state, metadata);
         }
         if (target.isPresent()) {
-            state = fromHub(target.get(), state, Json.object(object, "metadata"));
+            state = fromHub(target.get(), state, metadata);
         }
         return object(object, apiVersion, state);
+    }
+
+    /** Brings the preserved data of an object in the hub's version up to date with today's functions. */
+    JsonObject refresh(JsonObject object) {
+        if (spoke(Json.text(object, "apiVersion"), "apiVersion").isPresent()) {
+            throw new ConversionException("apiVersion", "must be " + hub.apiVersion());
+        }
+        var stored = new State(body(object), PreservedData.read(object, annotation));
+        State moved = moveToHub(spokes, stored, Json.object(object, "metadata"));
+        PreservedData preserved = moved.preserved();
+        for (Spoke spoke : spokes) {
+            if (needsRecord(spoke, preserved)) {
+                preserved = preserved.withRoundTrip(spoke.version(), hub.version(), throughHub(spoke));
+            }
+        }
+        return preserved.same(stored.preserved())
+                ? object
+                : object(object, hub.apiVersion(), new State(moved.body(), preserved));
+    }
+
+    /** Release 0.2.0 recorded no round trips. One is worth a write only if the annotation has a part of the spec. */
+    private boolean needsRecord(Spoke spoke, PreservedData preserved) {
+        JsonObject body = preserved.bodies().get(spoke.version());
+        return body != null
+                && !preserved.via(spoke.version()).equals(hub.version())
+                && throughHub(spoke)
+                        .tryOn(body)
+                        .filter(back -> !Json.equal(body.get("spec"), back.get("spec")))
+                        .isPresent();
     }
 
     /** The spoke of that version; empty for the hub. */
@@ -96,33 +128,67 @@ final class Converter {
         return object;
     }
 
-    private State toHub(Spoke spoke, State written) {
+    private RoundTrip throughHub(Spoke spoke) {
+        return new RoundTrip(spoke.schema(), hubSchema, spoke.toHub(), spoke.fromHub());
+    }
+
+    private RoundTrip throughSpoke(Spoke spoke, PreservedData others) {
+        return new RoundTrip(hubSchema, spoke.schema(), body -> shown(spoke, body, others), spoke.toHub());
+    }
+
+    private State toHub(Spoke spoke, State written, JsonObject metadata) {
         JsonObject plain = spoke.toHub().apply(written.body());
-        PreservedData others = written.preserved().without(hub.version());
-        JsonObject base = written.preserved().bodies().get(hub.version());
-        ListPatches lists = written.preserved().lists(hub.version());
+        PreservedData preserved = written.preserved();
+        PreservedData others = preserved.without(hub.version());
+        JsonObject base = preserved.bodies().get(hub.version());
+        ListPatches lists = preserved.lists(hub.version());
         JsonObject whole = plain;
         if (base != null) {
-            try {
-                JsonObject shown = shown(spoke, base, others);
-                if (Json.equal(shown, written.body())) {
-                    return new State(lists.restore(hubSchema, base), others);
-                }
-                whole = lists.restore(
-                        hubSchema, Merge.objects(hubSchema, base, spoke.toHub().apply(shown), plain));
-            } catch (ConversionException e) {
-                whole = plain; // the preserved data does not convert: another client wrote the annotation
+            // an annotation that was copied from another version does not tell what this client saw
+            var recorded = preserved.via(hub.version()).equals(spoke.version()) ? preserved : others;
+            if (Json.equal(plain, recorded.roundTrip(hub.version()).orElse(plain))
+                    && isUnchanged(spoke, base, others, written.body())) {
+                return new State(lists.restore(hubSchema, base), others);
             }
+            whole = merge(throughSpoke(spoke, others), base, recorded, hub.version(), plain)
+                    .map(merged -> lists.restore(hubSchema, merged))
+                    .orElse(plain);
         }
-        return new State(whole, preserveIfLossy(spoke, whole, written.body(), others));
+        return new State(whole, preserveIfLossy(spoke, whole, written.body(), others, metadata));
+    }
+
+    private boolean isUnchanged(Spoke spoke, JsonObject base, PreservedData others, JsonObject written) {
+        try {
+            return Json.equal(shown(spoke, base, others), written);
+        } catch (ConversionException e) {
+            return false;
+        }
+    }
+
+    /** Empty if the preserved body has no recorded round trip and does not convert: another client wrote the annotation. */
+    private static Optional<JsonObject> merge(
+            RoundTrip trip, JsonObject base, PreservedData records, String version, JsonObject current) {
+        return records.roundTrip(version)
+                .map(recorded -> trip.merge(base, recorded, current))
+                .or(() -> trip.tryOn(base).map(back -> Merge.objects(trip.schema(), base, back, current)));
     }
 
     /** Preserves the written body, unless the hub's body converts back to it. */
-    private static PreservedData preserveIfLossy(
-            Spoke spoke, JsonObject whole, JsonObject written, PreservedData others) {
+    private PreservedData preserveIfLossy(
+            Spoke spoke, JsonObject whole, JsonObject written, PreservedData others, JsonObject metadata) {
         return convertsBack(spoke, whole, written)
                 ? others.without(spoke.version())
-                : others.with(spoke.version(), PartialBody.reduce(spoke.schema(), written, spoke::roundTrip));
+                : preserve(spoke.version(), written, throughHub(spoke), others, metadata)
+                        .withRoundTrip(spoke.version(), hub.version(), throughHub(spoke));
+    }
+
+    /** A body stays whole while there is ample room, because release 0.2.0 reads that correctly with any functions. */
+    private PreservedData preserve(
+            String version, JsonObject body, RoundTrip trip, PreservedData others, JsonObject metadata) {
+        PreservedData all = others.with(version, body);
+        return all.fitsTwice(metadata, annotation)
+                ? all
+                : others.with(version, PartialBody.reduce(trip.schema(), body, trip));
     }
 
     private static boolean convertsBack(Spoke spoke, JsonObject whole, JsonObject written) {
@@ -133,12 +199,47 @@ final class Converter {
         }
     }
 
+    /** Adds the preserved values that other functions than today's could not convert to the hub's body. */
+    private State moveToHub(List<Spoke> from, State stored, JsonObject metadata) {
+        PreservedData preserved = stored.preserved();
+        var views = new LinkedHashMap<Spoke, JsonObject>();
+        for (Spoke spoke : from) {
+            JsonObject body = preserved.bodies().get(spoke.version());
+            Optional<JsonObject> recorded = preserved.roundTrip(spoke.version());
+            if (body != null && recorded.isPresent() && !throughHub(spoke).reproduces(body, recorded.get())) {
+                views.put(spoke, shown(spoke, stored.body(), preserved));
+            }
+        }
+        JsonObject whole = stored.body();
+        // the second pass lets a user's value in one spoke replace a default of another
+        for (boolean skipsDefaults : views.size() > 1 ? List.of(false, true) : List.of(false)) {
+            for (var view : views.entrySet()) {
+                Spoke spoke = view.getKey();
+                UnaryOperator<JsonObject> toHub = body ->
+                        spoke.toHub().apply(skipsDefaults ? spoke.schema().addDefaults(body) : body);
+                JsonObject plain = spoke.fromHub().apply(stored.body());
+                whole = Merge.regained(hubSchema, whole, toHub.apply(plain), toHub.apply(view.getValue()));
+            }
+        }
+        for (var view : views.entrySet()) {
+            preserved = preserveIfLossy(view.getKey(), whole, view.getValue(), preserved, metadata);
+        }
+        return new State(whole, preserved);
+    }
+
     private State fromHub(Spoke spoke, State stored, JsonObject metadata) {
         // a hub object has a preserved body of the hub only from a copied annotation, and that body is outdated
         var whole = new State(stored.body(), stored.preserved().without(hub.version()));
+        try {
+            whole = moveToHub(List.of(spoke), whole, metadata);
+        } catch (ConversionException refused) {
+            // the values stay in the annotation, and the client still sees them
+        }
         JsonObject shown = shown(spoke, whole.body(), whole.preserved());
         PreservedData others = whole.preserved().without(spoke.version());
-        return new State(shown, roundTrips(spoke, whole, shown, others) ? others : preserveHub(spoke, whole, metadata));
+        return new State(
+                shown,
+                roundTrips(spoke, whole, shown, others, metadata) ? others : preserveHub(spoke, whole, metadata));
     }
 
     /**
@@ -147,22 +248,24 @@ final class Converter {
      */
     private PreservedData preserveHub(Spoke spoke, State whole, JsonObject metadata) {
         PreservedData others = whole.preserved();
-        UnaryOperator<JsonObject> roundTrip = body -> spoke.toHub().apply(shown(spoke, body, others));
-        PreservedData all = others.with(hub.version(), PartialBody.reduce(hubSchema, whole.body(), roundTrip));
-        if (all.fits(metadata, annotation)) {
-            return all;
+        RoundTrip trip = throughSpoke(spoke, others);
+        PreservedData all = preserve(hub.version(), whole.body(), trip, others, metadata);
+        if (!all.withoutRoundTrips().fits(metadata, annotation)) {
+            JsonObject rest = whole.body().deepCopy();
+            ListPatches lists = ListPatches.extract(hubSchema, rest, trip.apply(whole.body()));
+            all = others.with(hub.version(), PartialBody.reduce(hubSchema, rest, trip))
+                    .withLists(hub.version(), lists);
         }
-        JsonObject rest = whole.body().deepCopy();
-        ListPatches lists = ListPatches.extract(hubSchema, rest, roundTrip.apply(whole.body()));
-        return others.with(hub.version(), PartialBody.reduce(hubSchema, rest, roundTrip))
-                .withLists(hub.version(), lists);
+        return all.withRoundTrip(hub.version(), spoke.version(), trip);
     }
 
-    private static boolean roundTrips(Spoke spoke, State whole, JsonObject shown, PreservedData others) {
+    private boolean roundTrips(Spoke spoke, State whole, JsonObject shown, PreservedData others, JsonObject metadata) {
         try {
             JsonObject back = spoke.toHub().apply(shown);
             return Json.equal(back, whole.body())
-                    && preserveIfLossy(spoke, back, shown, others).same(whole.preserved());
+                    && preserveIfLossy(spoke, back, shown, others, metadata)
+                            .withoutRoundTrips()
+                            .same(whole.preserved().withoutRoundTrips());
         } catch (ConversionException e) {
             return false;
         }
@@ -175,11 +278,9 @@ final class Converter {
         if (lastWritten == null) {
             return plain;
         }
-        try {
-            JsonObject merged = Merge.objects(spoke.schema(), lastWritten, spoke.roundTrip(lastWritten), plain);
-            return preserved.lists(spoke.version()).restore(spoke.schema(), merged); // of a release with this hub
-        } catch (ConversionException e) {
-            return plain; // the preserved data does not convert: another client wrote the annotation
-        }
+        ListPatches lists = preserved.lists(spoke.version()); // of a release with this hub
+        return merge(throughHub(spoke), lastWritten, preserved, spoke.version(), plain)
+                .map(merged -> lists.restore(spoke.schema(), merged))
+                .orElse(plain);
     }
 }

@@ -72,7 +72,7 @@ record ListPatches(JsonObject json) {
         }
     }
 
-    private static JsonElement diff(@Nullable JsonElement from, @Nullable JsonElement to) {
+    static JsonElement diff(@Nullable JsonElement from, @Nullable JsonElement to) {
         if (from instanceof JsonObject before && to instanceof JsonObject after) {
             var patch = new JsonObject();
             Sets.union(before.keySet(), after.keySet()).stream()
@@ -119,7 +119,7 @@ record ListPatches(JsonObject json) {
     }
 
     /** Changes the value in place where it can. A patch that does not fit, which another client wrote, changes nothing. */
-    private static @Nullable JsonElement apply(@Nullable JsonElement patch, @Nullable JsonElement value) {
+    static @Nullable JsonElement apply(@Nullable JsonElement patch, @Nullable JsonElement value) {
         if (patch instanceof JsonArray replacement) {
             return replacement.isEmpty() ? null : replacement.get(0).deepCopy();
         }
@@ -139,9 +139,9 @@ record ListPatches(JsonObject json) {
         return value;
     }
 
-    private static String checksum(String path, JsonArray list) {
+    static String checksum(String path, JsonElement value) {
         return Hashing.sha256()
-                .hashString(path + normalize(list), StandardCharsets.UTF_8)
+                .hashString(path + normalize(value), StandardCharsets.UTF_8)
                 .toString();
     }
 

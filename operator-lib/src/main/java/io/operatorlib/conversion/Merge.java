@@ -32,14 +32,28 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Limits.</b> A list with a missing or duplicate key is atomic.
  */
 final class Merge {
-    private Merge() {}
+    /** Whether the entries of an atomic list are known to be in their former places. */
+    private final boolean byPosition;
+
+    private Merge(boolean byPosition) {
+        this.byPosition = byPosition;
+    }
 
     /** Returns the merged object. */
     static JsonObject objects(SchemaNode schema, JsonObject base, JsonObject shown, JsonObject written) {
-        return members(schema, base, shown, written);
+        return new Merge(false).members(schema, base, shown, written);
     }
 
-    private static @Nullable JsonElement values(
+    /**
+     * Merges a view that has regained preserved values. No client has replaced a list here, so each list keeps its hidden fields.
+     *
+     * @throws ConversionException if an atomic list with hidden fields has another length now
+     */
+    static JsonObject regained(SchemaNode schema, JsonObject base, JsonObject without, JsonObject with) {
+        return new Merge(true).members(schema, base, without, with);
+    }
+
+    private @Nullable JsonElement values(
             SchemaNode schema, @Nullable JsonElement base, @Nullable JsonElement shown, @Nullable JsonElement written) {
         if (Json.equal(shown, written)) {
             return base == null ? null : base.deepCopy();
@@ -57,8 +71,22 @@ final class Merge {
             if (merged != null) {
                 return merged.isEmpty() && written == null ? null : merged;
             }
+            if (byPosition && shown != null && !Json.equal(base, shown)) {
+                return positions(schema, whole, array(shown), array(written));
+            }
         }
         return written == null ? null : written.deepCopy();
+    }
+
+    private JsonArray positions(SchemaNode schema, JsonArray base, JsonArray shown, JsonArray written) {
+        if (base.size() != shown.size() || base.size() != written.size()) {
+            throw new ConversionException("", "two versions have different entries in a list without keys");
+        }
+        var merged = new JsonArray();
+        for (int i = 0; i < base.size(); i++) {
+            merged.add(values(schema.entry(), base.get(i), shown.get(i), written.get(i)));
+        }
+        return merged;
     }
 
     private static JsonObject object(@Nullable JsonElement value) {
@@ -69,7 +97,7 @@ final class Merge {
         return value instanceof JsonArray array ? array : new JsonArray();
     }
 
-    private static JsonObject members(SchemaNode schema, JsonObject base, JsonObject shown, JsonObject written) {
+    private JsonObject members(SchemaNode schema, JsonObject base, JsonObject shown, JsonObject written) {
         var names = new LinkedHashSet<>(base.keySet());
         names.addAll(written.keySet());
         var merged = new JsonObject();
@@ -83,14 +111,14 @@ final class Merge {
     }
 
     /** The remainder of an object after the client has deleted all members that it saw. */
-    private static @Nullable JsonObject remainder(SchemaNode schema, JsonObject base, JsonObject shown) {
+    private @Nullable JsonObject remainder(SchemaNode schema, JsonObject base, JsonObject shown) {
         JsonObject left = members(schema, base, shown, new JsonObject());
         boolean deleted = schema.required().stream().anyMatch(name -> base.has(name) && !left.has(name));
         return left.isEmpty() || deleted ? null : left;
     }
 
     /** Merges the entries of a list with keys. Returns null if the list is atomic. */
-    private static @Nullable JsonArray entries(SchemaNode schema, JsonArray base, JsonArray shown, JsonArray written) {
+    private @Nullable JsonArray entries(SchemaNode schema, JsonArray base, JsonArray shown, JsonArray written) {
         List<String> keys = schema.keys();
         if (keys.isEmpty()) {
             return null;

@@ -21,10 +21,11 @@ import java.util.function.UnaryOperator;
  * <p><b>Guarantees.</b> The user's functions are tried on the partial body. It is used only if its round trip loses the same as
  * that of the whole body.
  *
- * <p><b>Limits.</b> A list stays whole if it does not convert back and has no keys, or if the functions change its order.
+ * <p><b>Limits.</b> A list stays whole if it does not convert back and has no keys, or if the functions change its order. Release
+ * 0.2.0 runs its own functions on a partial body, and they may need more of it than today's do.
  */
 final class PartialBody {
-    /** A smaller body stays whole: it is far from the limit of annotations, and reducing it takes four more conversions. */
+    /** A smaller body stays whole: reducing it saves little, and takes four more conversions. */
     private static final int MIN_CHARACTERS = 4096;
 
     /** Longer than constants, times and quantities, for which {@link #STAND_IN} would be no valid value. */

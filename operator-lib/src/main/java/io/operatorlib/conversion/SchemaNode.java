@@ -1,5 +1,6 @@
 package io.operatorlib.conversion;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
@@ -54,6 +55,27 @@ record SchemaNode(JsonObject schema) {
 
     List<String> required() {
         return texts("required");
+    }
+
+    /** A copy of an object with the defaults that the API server fills in. */
+    JsonObject addDefaults(JsonObject object) {
+        JsonObject copy = object.deepCopy();
+        fillIn(copy);
+        return copy;
+    }
+
+    private void fillIn(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            Json.object(schema, "properties").asMap().forEach((name, property) -> {
+                JsonElement preset = Json.at(property, "default");
+                if (preset != null && !object.has(name)) {
+                    object.add(name, preset.deepCopy());
+                }
+            });
+            object.asMap().forEach((name, part) -> member(name).fillIn(part));
+        } else if (value instanceof JsonArray list) {
+            list.forEach(entry()::fillIn);
+        }
     }
 
     private List<String> texts(String name) {

@@ -20,11 +20,6 @@ record Spoke(Kind<?, ?> kind, SchemaNode schema, UnaryOperator<JsonObject> toHub
         return kind.version();
     }
 
-    /** What is left of a body of this version after a conversion to the hub and back. */
-    JsonObject roundTrip(JsonObject body) {
-        return fromHub.apply(toHub.apply(body));
-    }
-
     /** Adapts a function on maps, lists and plain Java values. */
     static UnaryOperator<JsonObject> tree(UnaryOperator<Map<String, Object>> function) {
         return body -> guarded(() -> Trees.object(function.apply(Trees.map(body))));

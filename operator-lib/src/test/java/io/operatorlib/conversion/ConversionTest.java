@@ -150,7 +150,9 @@ class ConversionTest {
         Json.object(hub, "metadata").add("annotations", Json.parse("{applied: '" + text + "'}"));
         var old = converted(hub, "v1");
         assertThat(Json.parse(Json.text(old, "metadata", "annotations", KEPT)))
-                .isEqualTo(Json.parse("{v2: {spec: {theme: dark, pages: [{name: a, style: bold}]}}}"));
+                .isEqualTo(Json.parse("{v2: {spec: {theme: dark, pages: [{name: a, style: bold}]}},"
+                        + " 'v2/roundTrip': {of: '759215cf8b8f1e99', via: v1,"
+                        + " patch: {spec: {theme: [], pages: {'0': {style: []}}}}}}"));
         assertThat(converted(old, "v2")).isEqualTo(hub);
     }
 

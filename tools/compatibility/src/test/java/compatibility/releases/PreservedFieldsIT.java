@@ -29,7 +29,8 @@ class PreservedFieldsIT {
                 BinaryOperator<String> either =
                         (object, version) -> (random.nextBoolean() ? today : released).apply(object, version);
 
-                assertThat(new BoardHistory(seed, 1000, true).play(either, 0))
+                // beside another large annotation, only a part of a body is preserved
+                assertThat(new BoardHistory(seed, 1000, true).play(either, 128 * 1024))
                         .as("seed %d", seed)
                         .containsExactlyElementsOf(new BoardHistory(seed, 1000, true).play(released, 0));
             }

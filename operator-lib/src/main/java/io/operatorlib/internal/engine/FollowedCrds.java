@@ -44,6 +44,7 @@ final class FollowedCrds {
     private final Caches caches;
     private final Map<KindRef, State> states = new ConcurrentHashMap<>();
     private final Map<KindRef, SpecGuard> guards = new ConcurrentHashMap<>();
+    private final Map<KindRef, Conversion<?, ?>> conversionsByHub = new ConcurrentHashMap<>();
     private final List<Scheduler.Task> tasks = new ArrayList<>();
     private boolean stopped;
 
@@ -60,8 +61,9 @@ final class FollowedCrds {
         this.caches = caches;
     }
 
-    /** Creates the guards of the CRDs that have a revision. */
+    /** Creates the guards of the CRDs that have a revision, and takes note of the conversions. */
     void addGuards(KubeApi api, List<Crd> crds, List<Conversion<?, ?>> conversions) {
+        conversions.forEach(each -> conversionsByHub.put(KindRef.of(each.hub()), each));
         for (Crd crd : crds) {
             JsonObject own = Json.parse(crd.json());
             if (SchemaRevision.of(own) != SchemaRevision.NONE) {
@@ -176,6 +178,11 @@ final class FollowedCrds {
     /** The guard of the specs of a kind; empty unless the operator has its CRD, with a revision. */
     Optional<SpecGuard> guard(KindRef kind) {
         return Optional.ofNullable(guards.get(kind));
+    }
+
+    /** The operator's conversion that has this hub. */
+    Optional<Conversion<?, ?>> conversion(KindRef hub) {
+        return Optional.ofNullable(conversionsByHub.get(hub));
     }
 
     /** What people have to solve. */

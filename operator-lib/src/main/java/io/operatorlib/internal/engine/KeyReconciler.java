@@ -17,12 +17,14 @@ import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.plan.PlanExecutor;
+import io.operatorlib.internal.engine.write.PreservedValues;
 import io.operatorlib.internal.engine.write.StatusWriter;
 import io.operatorlib.internal.engine.write.StepRunner;
 import io.operatorlib.internal.engine.write.VerifiedApplies;
@@ -70,6 +72,7 @@ final class KeyReconciler<S, T> {
     private final PlanExecutor<S, T> executor;
     private final StatusWriter<S, T> status;
     private final VerifiedApplies verified;
+    private final PreservedValues preserved;
     private final boolean skipsUnreadChanges;
 
     KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
@@ -94,6 +97,7 @@ final class KeyReconciler<S, T> {
                 state.repeatedWrites,
                 context.managers,
                 context.applier(controller));
+        this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var runner = new StepRunner<>(controller, context.codec, context.caches, writer, verified, scheduler);
         this.executor = new PlanExecutor<>(
@@ -154,7 +158,12 @@ final class KeyReconciler<S, T> {
                     state.poller::shown,
                     gaps(key),
                     seen -> workloads.addTo(seen, attempt::repeatAfter));
+            if (snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
+                return ReconcileResult.of(new End.Stale("preserved values were moved to the hub"));
+            }
             held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
+        } catch (StaleObservationException e) {
+            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
         } catch (UndecodableException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e));
         } catch (ApiException | KubeApi.NoReplyException e) {
@@ -170,6 +179,11 @@ final class KeyReconciler<S, T> {
         state.poller.pace(snapshot.get().seen());
         state.gauges.show(snapshot.get().seen().resource());
         return held.isPresent() ? withoutPlan(attempt, held.get()) : reconcile(attempt, snapshot.get());
+    }
+
+    private boolean movePreservedValues(ReconcileAttempt attempt, Snapshot<S, T> from) {
+        var conversion = context.crds.conversion(state.observer.primary());
+        return conversion.isPresent() && preserved.moveToHub(attempt, conversion.get(), from.object());
     }
 
     void forgetDroppedFields() {
@@ -371,6 +385,7 @@ final class KeyReconciler<S, T> {
         status.forget(key);
         executor.forget(key);
         verified.forget(key);
+        preserved.forget(key);
         guard().ifPresent(guard -> guard.forget(key));
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);

@@ -2,6 +2,8 @@ package io.operatorlib.enginetests.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.enginetests.releases.Sequence.Trait;
+import io.operatorlib.enginetests.releases.Sequence.Verb;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +27,20 @@ class GeneratedReleasesIT {
 
     private static final String REPLAY = "\nreplay: tools/test GeneratedReleasesIT -Doperatorlib.releases.replay=";
 
+    /** Few seeds lead to these, and the test kit's API server does not convert objects for their field managers. */
+    private static final List<Sequence> MANAGED_ACROSS_VERSIONS = List.of(
+            GeneratedReleasesTest.HUB_GAINS_A_FIELD.then(Verb.APPLY_WITHOUT, Field.TIER, 0),
+            // the spoke's schema lacks some fields of the conditions, and then also a preserved field
+            Sequence.of(Trait.OWN_CONDITIONS)
+                    .then(Verb.ADD_VERSION)
+                    .then(Verb.ADD_FIELD, Field.TIER, 0)
+                    .then(Verb.RELEASE)
+                    .then(Verb.PATCH, Field.TIER, 0)
+                    .then(Verb.PATCH)
+                    .then(Verb.DROP_FIELD, Field.TIER, 0)
+                    .then(Verb.RELEASE)
+                    .then(Verb.APPLY, Field.MESSAGE, 1));
+
     @Test
     void everyReleaseThatTheBuildAcceptsStartsAndKeepsEveryValue(@TempDir Path folder) throws Exception {
         var trials = new Trials(folder);
@@ -32,8 +48,14 @@ class GeneratedReleasesIT {
         var threads = Executors.newFixedThreadPool(AT_ONCE);
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             List<Long> seeds = Sequence.seeds(Integer.getInteger("operatorlib.releases.real", 3));
-            var ports = findFreePorts(seeds.size()).iterator();
+            var ports =
+                    findFreePorts(seeds.size() + MANAGED_ACROSS_VERSIONS.size()).iterator();
             var runs = new ArrayList<Callable<Optional<String>>>();
+            for (Sequence fixed : MANAGED_ACROSS_VERSIONS) {
+                int port = ports.next();
+                runs.add(() -> trials.run(fixed, new RealSite(server.api()), "fixed" + port, port)
+                        .map(found -> found.getMessage() + "\n" + fixed));
+            }
             for (long seed : seeds) {
                 int port = ports.next();
                 runs.add(() -> trials.run(Sequence.seeded(seed), new RealSite(server.api()), "seed" + seed, port)

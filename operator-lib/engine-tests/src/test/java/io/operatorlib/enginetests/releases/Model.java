@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -17,13 +18,12 @@ import java.util.function.Function;
  * <p><b>Guarantees.</b> Each version shows the declared value of each of its fields, and otherwise nothing or a default. The child
  * of a declared value keeps its UID. The resource is held only while the operator cannot see a declared value.
  *
- * <p><b>Limits.</b> A team that promotes a version without a field gives up the field's child, and a team that removes the last
- * version with a field gives up the value. During a rollback, a field that the running release lacks is judged by its child, and
- * its value only after the next upgrade.
+ * <p><b>Limits.</b> A team that promotes a version without a field gives up the field's child. A team that removes a version gives
+ * up the values that no installed release has converted from it. During a rollback, a field that the running release lacks is
+ * judged by its child, and its value only after the next upgrade.
  *
- * <p><b>A known loss.</b> A value that was written through a spoke, and that the release of that time could not convert, does not
- * reach a hub that has the field later, unless that spoke becomes the hub. The manual tells users to declare such a value again. They
- * do so with {@link #findStranded}, and during a rollback they write the newer fields only through the stored version.
+ * <p>While no function converts a field, each version has a value of its own. If users set or remove the field through one version
+ * while another has a value, nothing tells which write was the later one. They declare such a field again when the hub gains it.
  */
 final class Model {
     final String name;
@@ -33,12 +33,18 @@ final class Model {
     /** The declared fields that Kubernetes itself has removed, under a CRD that lacked them. */
     final Set<Field> pruned = EnumSet.noneOf(Field.class);
 
-    /** For a field that the hub lacks, the one version that shows it: the conversion preserves it in an annotation. */
+    /** For a value that has not reached the hub, the one version that shows it: the conversion preserves it in an annotation. */
     private final Map<Field, Integer> preservedIn = new EnumMap<>(Field.class);
 
+    /** The fields that have different values in two versions. */
+    final Set<Field> ambiguous = EnumSet.noneOf(Field.class);
+
+    private final BiPredicate<Version, Field> reachesHub;
     private Version hub = Release.FIRST.hub();
 
-    Model(String name) {
+    /** @param reachesHub whether the running release converts a field of a version to the stored version */
+    Model(String name, BiPredicate<Version, Field> reachesHub) {
+        this.reachesHub = reachesHub;
         this.name = name;
     }
 
@@ -49,13 +55,16 @@ final class Model {
 
     /** Notes a write through a version. An empty value removes the field. */
     void declare(Version version, Field field, String value) {
+        if (declared.containsKey(field) && !isShownIn(version, field)) {
+            ambiguous.add(field);
+        }
         if (value.isEmpty()) {
             declared.remove(field);
             childUids.remove(field);
         } else {
             declared.put(field, value);
         }
-        if (hub.has(field)) {
+        if (hub.has(field) && (value.isEmpty() || reachesHub.test(version, field))) {
             preservedIn.remove(field);
         } else {
             preservedIn.put(field, version.number());
@@ -66,19 +75,33 @@ final class Model {
         return version.has(field) && preservedIn.getOrDefault(field, version.number()) == version.number();
     }
 
-    /** The fields that the hub has gained while another version's annotation had their values. */
-    List<Field> findStranded() {
-        return preservedIn.keySet().stream().filter(hub::has).toList();
+    /** False during a rollback, if a write through this version would give a field of the hub a second value. */
+    boolean isWritableIn(Version version, Field field) {
+        if (!hub.has(field) || !declared.containsKey(field)) {
+            return true;
+        }
+        return preservedIn.containsKey(field) ? isShownIn(version, field) : reachesHub.test(version, field);
+    }
+
+    /** The number of the version through which users can remove a value. */
+    int locate(Field field) {
+        return preservedIn.getOrDefault(field, hub.number());
+    }
+
+    private boolean isUndecided(Field field) {
+        return ambiguous.contains(field) && hub.has(field);
     }
 
     void upgradeTo(Release release) {
-        declared.keySet().removeIf(field -> !release.has(field));
+        declared.keySet()
+                .removeIf(field -> !release.version(locate(field)).has(field)
+                        && (preservedIn.containsKey(field) || !release.has(field)));
         childUids.keySet().removeIf(field -> !release.hub().has(field));
         hub.fields().keySet().stream()
                 .filter(field -> !release.hub().has(field))
-                .forEach(field -> preservedIn.put(field, hub.number()));
+                .forEach(field -> preservedIn.putIfAbsent(field, hub.number()));
         hub = release.hub();
-        preservedIn.values().removeIf(number -> number == hub.number());
+        preservedIn.keySet().removeIf(hub::has);
     }
 
     /** The declared fields that a rollback hides from the reconciler. */
@@ -92,7 +115,7 @@ final class Model {
 
     void checkValues(Version version, JsonObject resource) {
         for (Field field : version.fields().keySet()) {
-            if (!pruned.contains(field) && isShownIn(version, field)) {
+            if (!pruned.contains(field) && !isUndecided(field) && isShownIn(version, field)) {
                 compare("value", field, Cluster.text(resource, "spec", version.nameOf(field)), "in " + version.name());
             }
         }
@@ -134,7 +157,7 @@ final class Model {
             throw new Violation("a loss is not reported", name + " has lost " + pruned + "; " + reconciled);
         }
         for (Field field : running.hub().fields().keySet()) {
-            if (!isShownIn(running.hub(), field)) {
+            if (isUndecided(field) || !isShownIn(running.hub(), field)) {
                 continue;
             }
             compare("child", field, Cluster.text(child.apply(field), "data", "value"), "in its ConfigMap");

@@ -22,7 +22,9 @@ record Sequence(List<Trait> traits, List<Move> moves) {
         /** With CHECK or PRINT, the operator starts before the administrator applies its CRD. */
         LATE_CRD,
         /** One resource has a long text, which kubectl repeats in an annotation. */
-        LARGE
+        LARGE,
+        /** The clients use only the stored version, so nothing notices a faulty spoke before its promotion. */
+        HUB_CLIENTS
     }
 
     /** A move that does not fit the state does nothing, so every part of a sequence is a sequence. */
@@ -104,11 +106,12 @@ record Sequence(List<Trait> traits, List<Move> moves) {
 
     static Sequence seeded(long seed) {
         var random = new SplittableRandom(seed);
+        var habits = new SplittableRandom(~seed); // the same releases and edits, whichever versions the clients use
         var traits = Stream.of(Trait.values())
-                .filter(trait -> random.nextInt(100)
+                .filter(trait -> (trait == Trait.HUB_CLIENTS ? habits : random).nextInt(100)
                         < switch (trait) {
                             case LARGE -> 3;
-                            case UNCONVERTED, CHECK, PRINT, OWN_CONDITIONS -> 22;
+                            case UNCONVERTED, CHECK, PRINT, OWN_CONDITIONS, HUB_CLIENTS -> 22;
                             case STRICT_SPOKES, LATE_CRD -> 50;
                         })
                 .toList();

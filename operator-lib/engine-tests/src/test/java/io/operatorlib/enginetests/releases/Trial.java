@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * the last release. After each move the operator must be ready, and the cluster must agree with the {@link Model}s.
  *
  * <p><b>Limits.</b> Two starts may fail, as the manual says: an upgrade from a revision that is too old, and a rollback to a release
- * that cannot read the stored version. They must do no harm, and the administrator then installs the right releases.
+ * that cannot read the stored version. They must lose no value and prune no child, and the administrator then installs the right releases.
  */
 final class Trial {
     private static final Duration FIRST_LOOK = Duration.ofMillis(250);
 
-    /** The time that an operator gets to do harm, when nothing tells that it has finished. */
+    /** The time that an operator gets for a wrong write, when nothing tells that it has finished. */
     private static final Duration EXPOSURE = Duration.ofSeconds(3);
 
     /** Twice this size exceeds the limit of an object's annotations. */
@@ -56,8 +56,9 @@ final class Trial {
         this.site = site;
         this.project = project;
         this.cluster = new Cluster(site.api(), project.id());
-        this.users = new Users(cluster, "a", "first");
-        this.bystander = new Users(cluster, "b", "x".repeat(is(Trait.LARGE) ? LARGE_TITLE : 1));
+        this.users = new Users(cluster, new Model("a", this::reachesStorage), "first");
+        this.bystander =
+                new Users(cluster, new Model("b", this::reachesStorage), "x".repeat(is(Trait.LARGE) ? LARGE_TITLE : 1));
     }
 
     private boolean is(Trait trait) {
@@ -123,17 +124,34 @@ final class Trial {
             case REMOVE_UNKNOWN_FIELDS -> {
                 for (Field field : users.model.findUnknown(running, installed)) {
                     users.patch(
-                            installed.hub().has(field) ? installed.hub() : installed.version(running.hubNumber()),
+                            installed.version(
+                                    installed.hub().has(field) ? users.model.locate(field) : running.hubNumber()),
                             field,
                             "");
                 }
+                finishRemovals();
                 settle();
             }
             default -> {
                 // a replace can conflict with the operator's status
-                await(() -> users.make(move, listUsableVersions()));
+                var versions = listUsableVersions().stream()
+                        .map(each -> each.keep(field -> users.model.isWritableIn(each, field)))
+                        .toList();
+                await(() -> users.make(move, versions));
+                finishRemovals();
                 settle();
             }
+        }
+    }
+
+    /**
+     * After a rollback, the API server can still have a resource in its cache as the newer release converted it. The next write then
+     * moves a field that the older release does not convert to the annotation, and only that release's hub shows the field.
+     */
+    private void finishRemovals() throws InterruptedException {
+        if (running.hubNumber() != installed.hubNumber()) {
+            Version former = installed.version(running.hubNumber());
+            await(() -> users.removeReported(former.keep(field -> !reachesStorage(former, field))));
         }
     }
 
@@ -176,15 +194,13 @@ final class Trial {
         if (!site.convertsManagedFields()) {
             release.versions().forEach(users::distrustManagersOfRenamedFields);
         }
+        users.expectFrozenManagers(false);
         users.model.upgradeTo(release);
         bystander.model.upgradeTo(release);
         startWithCrd(release);
         settle();
-        for (Users each : List.of(users, bystander)) {
-            if (!each.model.findStranded().isEmpty()) {
-                each.declareStrandedAgain(release.hub());
-                settle();
-            }
+        if (users.declareAmbiguousAgain(release.hub())) {
+            settle();
         }
     }
 
@@ -217,10 +233,7 @@ final class Trial {
             running = earlier.pop();
             boolean lacksVersion = installed.versions().stream()
                     .anyMatch(each -> running.version(each.number()).stage() == Stage.REMOVED);
-            if (lacksVersion && site.convertsManagedFields() && !is(Trait.UNCONVERTED)) {
-                // a patch now succeeds without taking the field from a manager of that version
-                users.distrustManagers(installed.hub());
-            }
+            users.expectFrozenManagers(lacksVersion && site.convertsManagedFields() && !is(Trait.UNCONVERTED));
         } else {
             restartAs(earlier.getFirst());
             site.pass(EXPOSURE);
@@ -245,11 +258,13 @@ final class Trial {
             return;
         }
         applyCrd(older);
-        if (!project.appliesCrd()) {
+        // the operator does not replace a revision from which it supports no upgrade
+        boolean repairsCrd = project.appliesCrd() && older.revision() >= running.oldestRevision();
+        if (!repairsCrd) {
             site.pass(EXPOSURE);
         }
         await(() -> users.make(move, List.of(older.hub())));
-        if (!project.appliesCrd()) {
+        if (!repairsCrd) {
             applyCrd(running);
         }
         site.pass(EXPOSURE);
@@ -272,11 +287,11 @@ final class Trial {
         return installed.versions().stream()
                 .filter(each ->
                         each.isServed() && running.version(each.number()).isServed())
-                .map(each -> each.keep(field -> reachesStorage(each, field)))
+                .filter(each -> !is(Trait.HUB_CLIENTS) || each.equals(installed.hub()))
                 .toList();
     }
 
-    /** False for a field that only a later release than the running one converts; see the known loss of the {@link Model}. */
+    /** False for a field that only a later release than the running one converts. */
     private boolean reachesStorage(Version version, Field field) {
         return is(Trait.UNCONVERTED)
                 || version.number() == installed.hubNumber()
@@ -316,7 +331,7 @@ final class Trial {
         for (Version version : listUsableVersions()) {
             var resources = version.equals(installed.hub()) ? stored : cluster.list(cluster.resources(version));
             models.forEach(model -> model.checkValues(
-                    version.keep(running.version(version.number())::has),
+                    version.keep(running.version(version.number())::has).keep(field -> reachesStorage(version, field)),
                     resources.getOrDefault(model.name, new JsonObject())));
         }
         var children = cluster.list(cluster.children());

@@ -29,10 +29,11 @@ final class Users {
 
     private String title;
     private int values;
+    private boolean managersAreFrozen;
 
-    Users(Cluster cluster, String name, String title) {
+    Users(Cluster cluster, Model model, String title) {
         this.cluster = cluster;
-        this.model = new Model(name);
+        this.model = model;
         this.title = title;
     }
 
@@ -70,9 +71,12 @@ final class Users {
                 .forEach(confused::add);
     }
 
-    /** For the time after writes that the API server could not convert to the version of each manager. */
-    void distrustManagers(Version version) {
-        confused.addAll(version.fields().keySet());
+    /**
+     * While the webhook cannot convert to the version of one field manager, kube-apiserver accepts a patch and leaves all managed
+     * fields as they were ({@code FieldManager.UpdateNoErrors}). So the GitOps tool still manages a field that a person has patched.
+     */
+    void expectFrozenManagers(boolean frozen) {
+        managersAreFrozen = frozen;
     }
 
     /** No value occurs twice, so that one that comes back is recognised. */
@@ -111,7 +115,9 @@ final class Users {
     private void patch(Version version, Field field, String value, JsonElement json) {
         if (version.has(field)) {
             send(version, Cluster.parse("{spec: {" + version.nameOf(field) + ": " + json + "}}"));
-            applied.remove(field);
+            if (applied.remove(field) && managersAreFrozen) {
+                confused.add(field);
+            }
             model.declare(version, field, value);
         }
     }
@@ -135,11 +141,20 @@ final class Users {
         send(to, manifest);
     }
 
-    /** Follows the manual's advice for a field that the hub has gained. */
-    void declareStrandedAgain(Version hub) {
-        for (Field field : model.findStranded()) {
-            String value = model.valueOf(field);
-            patch(hub, field, value.isEmpty() ? "" : nextValue());
+    /** Decides between the values that two versions had for a field that the hub has gained. Returns false if there is none. */
+    boolean declareAmbiguousAgain(Version hub) {
+        List<Field> fields = model.ambiguous.stream().filter(hub::has).toList();
+        fields.forEach(field -> patch(hub, field, model.valueOf(field).isEmpty() ? "" : nextValue()));
+        return model.ambiguous.removeAll(fields);
+    }
+
+    /** Follows the advice of {@code UnknownFields} for the fields that the users have removed through another version. */
+    void removeReported(Version version) {
+        String status = String.valueOf(cluster.get(path(version)).get("status"));
+        for (Field field : version.fields().keySet()) {
+            if (model.valueOf(field).isEmpty() && status.contains(version.nameOf(field) + " in " + version.name())) {
+                patch(version, field, "");
+            }
         }
     }
 

@@ -251,6 +251,11 @@ public final class SpecGuard {
         }
         JsonObject installed = read.orElseGet(JsonObject::new); // without the CRD, every unknown field counts
         var unknown = new ArrayList<>(schema.findUnknown("spec", spec, SpecSchema.of(installed, version)));
+        if (conversion != null
+                && read.isPresent()
+                && !new CrdManifest(installed).storage().equals(version)) {
+            unknown.replaceAll(path -> path + " in " + version); // the stored version may not show the field
+        }
         var unseen = new LinkedHashSet<String>();
         for (StoredVersion spoke : spokes) {
             String name = spoke.kind().version();

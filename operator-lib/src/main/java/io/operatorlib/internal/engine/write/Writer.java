@@ -192,6 +192,11 @@ public final class Writer {
         return result;
     }
 
+    /** Patches an object under another field manager than the operator's. */
+    JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch, String otherManager) {
+        return send(attempt, target, () -> client.mergePatch(target.kind(), target.key(), patch, otherManager));
+    }
+
     /**
      * Replaces the whole status of an object in the given version, and returns the result.
      *

@@ -114,7 +114,9 @@ public final class ChildProcess implements AutoCloseable {
     /** Sends SIGKILL, and waits for the end. Its children get no signal: some tests check that they end on their own. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        if (process.isAlive()) { // otherwise onExit would wait for the process that has its ID now
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     private AssertionError fail(String problem) {

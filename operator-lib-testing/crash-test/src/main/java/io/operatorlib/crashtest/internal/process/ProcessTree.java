@@ -113,13 +113,13 @@ final class ProcessTree {
         do {
             members.forEach(ProcessHandle::destroyForcibly);
         } while (search() && ++round < KILL_ROUNDS);
-        root.onExit().join();
+        Subprocess.join(root);
         endWatchdog();
     }
 
     private void endWatchdog() {
         if (watchdog != null) {
-            watchdog.destroyForcibly().onExit().join();
+            Subprocess.join(watchdog.destroyForcibly());
         }
     }
 

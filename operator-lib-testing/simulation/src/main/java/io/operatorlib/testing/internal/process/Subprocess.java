@@ -110,7 +110,16 @@ public final class Subprocess {
                 process.isAlive() ? process.descendants().toList() : List.of();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
-        process.onExit().join();
+        join(process);
+    }
+
+    /** Waits for the end of a process, also in an interrupted thread. */
+    public static void join(Process process) {
+        // onExit waits by the ID. After the end of a process, that may belong to another process, or to a thread of
+        // this JVM.
+        if (process.isAlive()) {
+            process.onExit().join();
+        }
     }
 
     /** Kills a process when this JVM shuts down, as on SIGTERM. The hook stays until then, so this is for main programs. */

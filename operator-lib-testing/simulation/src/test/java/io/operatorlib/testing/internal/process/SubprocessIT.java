@@ -1,10 +1,14 @@
 package io.operatorlib.testing.internal.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import testsupport.Command;
 
@@ -36,6 +40,46 @@ class SubprocessIT {
             while (child.info().command().isPresent()) {
                 Thread.sleep(10);
             }
+        }
+    }
+
+    @Test
+    void aKillDoesNotWaitForTheNextOwnerOfAnEndedProcessId() {
+        assertThatCode(() -> Subprocess.kill(new EndedProcess())).doesNotThrowAnyException();
+    }
+
+    private static final class EndedProcess extends Process {
+        @Override
+        public CompletableFuture<Process> onExit() {
+            throw new AssertionError("this would wait for another process with the same ID");
+        }
+
+        @Override
+        public int exitValue() {
+            return 0;
+        }
+
+        @Override
+        public int waitFor() {
+            return 0;
+        }
+
+        @Override
+        public void destroy() {}
+
+        @Override
+        public OutputStream getOutputStream() {
+            return OutputStream.nullOutputStream();
+        }
+
+        @Override
+        public InputStream getInputStream() {
+            return InputStream.nullInputStream();
+        }
+
+        @Override
+        public InputStream getErrorStream() {
+            return InputStream.nullInputStream();
         }
     }
 }

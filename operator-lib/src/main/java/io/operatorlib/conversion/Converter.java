@@ -73,6 +73,12 @@ final class Converter {
         if (spoke(Json.text(object, "apiVersion"), "apiVersion").isPresent()) {
             throw new ConversionException("apiVersion", "must be " + hub.apiVersion());
         }
+        JsonObject refreshed = refreshOnce(object);
+        // with functions that are not pure, no result would ever be up to date
+        return Json.equal(refreshed, object) || Json.equal(refreshOnce(refreshed), refreshed) ? refreshed : object;
+    }
+
+    private JsonObject refreshOnce(JsonObject object) {
         var stored = new State(body(object), PreservedData.read(object, annotation));
         State moved = moveToHub(spokes, stored, Json.object(object, "metadata"));
         PreservedData preserved = moved.preserved();

@@ -10,6 +10,7 @@ import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -153,6 +154,19 @@ class ChangedFunctionsTest {
         editAnnotation(stored, data -> data.add("v1", Json.parse("{spec: {text: t, motto: removed, unknown: 1}}")));
 
         assertThat(spec(convert(WIDE, stored, "v1"))).isEqualTo(Json.parse("{text: t, unknown: 1}"));
+    }
+
+    @Test
+    void aFunctionWithAnotherResultEachTimeCausesNoWrite() {
+        var calls = new AtomicInteger();
+        var impure = Conversion.hub(kind("v2", Narrow.class))
+                .spoke(
+                        kind("v1", V1.class),
+                        old -> copy(old, Narrow.class),
+                        hub -> new V1(hub.text(), "call " + calls.incrementAndGet(), List.of(), List.of()));
+        var stored = store("{text: t, motto: wow}");
+
+        assertThat(refresh(impure, stored)).isEqualTo(stored);
     }
 
     @Test

@@ -158,10 +158,11 @@ final class KeyReconciler<S, T> {
                     state.poller::shown,
                     gaps(key),
                     seen -> workloads.addTo(seen, attempt::repeatAfter));
-            if (snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
+            held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
+            // a move would count as the user's edit that ends a hold
+            if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
                 return ReconcileResult.of(new End.Stale("preserved values were moved to the hub"));
             }
-            held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
         } catch (StaleObservationException e) {
             return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
         } catch (UndecodableException e) {

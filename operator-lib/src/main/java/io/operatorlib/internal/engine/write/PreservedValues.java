@@ -123,6 +123,9 @@ public final class PreservedValues {
                 JsonObject sent = requireVersion(patch, before);
                 attempt.checkMayWrite();
                 JsonObject tried = client.dryRun().mergePatch(target.kind(), target.key(), sent, MANAGER);
+                if (!patch.has("spec") && !Json.equal(tried.get("spec"), before.get("spec"))) {
+                    return false; // an admission webhook would edit the spec
+                }
                 if (!contains(tried, patch)) {
                     warn(attempt, conversion, "the API server would prune or change them");
                     return false;
@@ -136,10 +139,11 @@ public final class PreservedValues {
                 restoreManagers(attempt, target, before);
                 return true;
             } catch (ApiException e) {
+                if (!patch.has("spec") && !e.conflict()) {
+                    return false; // the reconciler needs nothing of this patch
+                }
                 if (REFUSALS.contains(e.code())) {
-                    if (patch.has("spec")) {
-                        warn(attempt, conversion, e.status());
-                    }
+                    warn(attempt, conversion, e.status());
                     return false;
                 }
                 if (!e.conflict() || conflicts == CONFLICTS) {

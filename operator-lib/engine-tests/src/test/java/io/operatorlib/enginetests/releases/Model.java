@@ -113,6 +113,17 @@ final class Model {
                 .toList();
     }
 
+    /** Tells whether the stored version has a declared value that a rollback no longer converts to the reconciler's version. */
+    private boolean hasUnconverted(Release running) {
+        return declared.keySet().stream()
+                .anyMatch(field -> isShownIn(hub, field) && !reachesHub.test(running.hub(), field));
+    }
+
+    /** Tells whether one version shows a declared value for which another version needs its own annotation. */
+    boolean hidesValue(Version from, Version to) {
+        return declared.keySet().stream().anyMatch(field -> isShownIn(from, field) && !to.has(field));
+    }
+
     void checkValues(Version version, JsonObject resource) {
         for (Field field : version.fields().keySet()) {
             if (!pruned.contains(field) && !isUndecided(field) && isShownIn(version, field)) {
@@ -145,7 +156,7 @@ final class Model {
         if (reason.equals("UnknownFields") || reason.equals("SpecPruned")) {
             if (reason.equals("SpecPruned")
                     ? pruned.isEmpty()
-                    : findUnknown(running, installed).isEmpty()) {
+                    : findUnknown(running, installed).isEmpty() && !hasUnconverted(running)) {
                 throw new Violation("a needless " + reason, name + " declares " + declared + "; " + reconciled);
             }
             return;

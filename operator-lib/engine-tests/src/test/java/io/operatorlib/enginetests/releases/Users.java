@@ -136,6 +136,11 @@ final class Users {
         JsonObject annotations = Objects.requireNonNullElseGet(
                 export.getAsJsonObject("metadata").getAsJsonObject("annotations"), JsonObject::new);
         annotations.remove(LAST_APPLIED);
+        String preserved = cluster.id() + ".example.com/conversion-data";
+        if (model.hidesValue(from, to) && !Cluster.text(annotations, preserved).contains('"' + from.name() + "\":")) {
+            // as the manual says: the copy would overwrite that value before the webhook gets the object
+            annotations.remove(preserved);
+        }
         manifest.getAsJsonObject("metadata").add("annotations", annotations);
         annotations.addProperty(LAST_APPLIED, manifest.toString());
         send(to, manifest);

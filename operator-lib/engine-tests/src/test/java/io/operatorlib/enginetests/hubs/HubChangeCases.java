@@ -3,6 +3,7 @@ package io.operatorlib.enginetests.hubs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -195,12 +196,13 @@ abstract class HubChangeCases {
         }
         var edits = new AtomicInteger();
         Runnable writer = () -> {
-            int edit = edits.incrementAndGet();
+            int edit = edits.get() + 1; // a request that fails may have been stored, so its edit is repeated
             String name = "note-" + (edit * 7919L % (resources - 2));
             boolean old = edit % 2 == 0;
             var patch = Json.parse("{spec: {%s: edit-%d}}".formatted(old ? "message" : "text", edit));
             client().mergePatch(KindRef.of(old ? notes.v1() : notes.v2()), key(name), patch, "writer");
             declared.put(name, "edit-" + edit);
+            edits.set(edit);
         };
         var traffic = new MigrationTraffic(SIZES.size() > 1 ? new MigrationCosts(resources)::record : writes -> {});
         long began = scheduler().nanoTime();
@@ -235,7 +237,8 @@ abstract class HubChangeCases {
         client().list(
                         ListQuery.all(KindRef.of(notes.v2())),
                         note -> found.put(Json.key(note).name(), Json.text(note, "spec", "text")));
-        assertThat(found).isEqualTo(declared);
+        var difference = Maps.difference(declared, found); // AssertJ prints only the first 1,000 entries of a map
+        assertThat(difference.areEqual()).as("%s", difference).isTrue();
         assertThat(traffic.largestPage).hasValue(100);
         assertThat(traffic.writes).as("at most one page twice").hasValueLessThanOrEqualTo(resources + 100);
         assertThat(traffic.reads.get() + traffic.dryRuns.get()).isLessThan((int) (2.1 * (resources + 100)));

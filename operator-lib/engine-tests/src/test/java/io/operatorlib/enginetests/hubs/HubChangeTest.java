@@ -32,6 +32,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -218,6 +219,30 @@ class HubChangeTest extends HubChangeCases {
         awaitReconciledIn("v2", "zero");
         awaitWarning();
         assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+    }
+
+    @Test
+    void aResourceIsCheckedAgainAfterAnOutageOfTheWebhook() throws InterruptedException {
+        storeInV1();
+        var down = new AtomicBoolean();
+        server.webhooks(
+                (config, review) -> down.get() ? "{}" : convertCarelessly(Json.object(Json.parse(review), "request")));
+        upgrade(operator(notes.first())
+                .controller(Controller.of(notes.v1())
+                        .reconcile(seen -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
+                                .requeueAfter(Duration.ofSeconds(30)))));
+        awaitReconciledIn("v1", "full");
+        sim.pass(Duration.ofSeconds(5));
+
+        down.set(true);
+        install(notes.promoted().convertedBy(ConversionWebhook.url("https://notes.invalid:9443")));
+        sim.pass(Duration.ofSeconds(40));
+        down.set(false);
+
+        awaitReconciledIn("v2", "plain");
+        sim.pass(Duration.ofMinutes(1));
+        assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
+        awaitWarning();
     }
 
     /** Forgets the message, leaves out a size of 0, and rounds any other up to 10. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -115,12 +116,15 @@ public final class RewriteCheck {
     /**
      * Returns why a controller must not write an object. A migration waits for a proof that nothing is lost. A controller stops only
      * for a sign that something is, because {@code status.storedVersions} may list an old version for years.
+     *
+     * @param skipped receives the refusal of each version that could not be checked
      */
-    Optional<String> findLoss(ResourceKey key, String fieldManager, boolean ownConversion) {
+    Optional<String> findLoss(
+            ResourceKey key, String fieldManager, boolean ownConversion, Consumer<ApiException> skipped) {
         if (!live.hasWebhook()) {
             return findPruned(key).or(() -> findDeclaredInUnserved(key));
         }
-        return findInServed(key, true, (version, object) -> {
+        return findInServed(key, skipped, (version, object) -> {
             try {
                 JsonObject back = tryWrite(version, object, STATUS, fieldManager);
                 // the conversion of another program may return 60s as 1m0s
@@ -187,11 +191,12 @@ public final class RewriteCheck {
     /** Describes the values that any write takes from an object of a CRD without a webhook. */
     private Optional<String> findPruned(ResourceKey key) {
         JsonObject target = live.schema(live.storage());
-        return findInServed(key, false, (version, object) -> fieldsOf(version).findPruned(object, target));
+        return findInServed(
+                key, RewriteCheck::fail, (version, object) -> fieldsOf(version).findPruned(object, target));
     }
 
     private Optional<String> findUnconverted(ResourceKey key, String fieldManager, boolean trusted) {
-        return findInServed(key, trusted, (version, object) -> {
+        return findInServed(key, trusted ? refusal -> {} : RewriteCheck::fail, (version, object) -> {
             try {
                 List<String> changed = findChanged(version, object, "", fieldManager);
                 return changed.isEmpty()
@@ -228,7 +233,7 @@ public final class RewriteCheck {
 
     /** Reads an object in each doubtful version that is served, and describes the first loss. */
     private Optional<String> findInServed(
-            ResourceKey key, boolean skipsRefused, BiFunction<String, JsonObject, List<String>> lost) {
+            ResourceKey key, Consumer<ApiException> refused, BiFunction<String, JsonObject, List<String>> lost) {
         for (String version : doubtful.stream().filter(live::serves).toList()) {
             try {
                 Optional<String> loss =
@@ -237,12 +242,17 @@ public final class RewriteCheck {
                     return loss;
                 }
             } catch (ApiException e) {
-                if (!skipsRefused || !REFUSALS_OF_A_VERSION.contains(e.code())) {
+                if (!REFUSALS_OF_A_VERSION.contains(e.code())) {
                     throw e;
                 }
+                refused.accept(e);
             }
         }
         return Optional.empty();
+    }
+
+    private static void fail(ApiException refusal) {
+        throw refusal;
     }
 
     private static String describeUnreadable(String version, String fields) {

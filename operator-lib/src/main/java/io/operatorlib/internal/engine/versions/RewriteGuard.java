@@ -11,6 +11,7 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +67,11 @@ public final class RewriteGuard {
             return Optional.empty();
         }
         try {
-            Optional<String> loss = guarded.check().findLoss(key, fieldManager, guarded.ownConversion());
-            if (loss.isEmpty() && guarded.live().hasWebhook()) {
+            var skipped = new ArrayList<ApiException>();
+            Optional<String> loss = guarded.check().findLoss(key, fieldManager, guarded.ownConversion(), skipped::add);
+            // while the webhook is down, a write fails like the dry run, so the next attempt has to check again
+            boolean answered = skipped.stream().noneMatch(refusal -> refusal.code() == 500);
+            if (loss.isEmpty() && answered && guarded.live().hasWebhook()) {
                 if (guarded.passed().size() >= MOST_PASSED) {
                     guarded.passed().clear();
                 }

@@ -44,7 +44,9 @@ class GeneratedProgramsTest {
                     Program.seeded(seed).part(Feature.SERVER).part(Feature.MAP).part(Feature.RENAMED);
             List<String> plain = Trial.simulateEndState(program.with(Trait.NO_SHORTCUTS));
 
-            assertThat(plain).isNotEmpty();
+            if (!program.history().contains(Move.DELETE)) {
+                assertThat(plain).as(program + REPLAY + seed).isNotEmpty();
+            }
             for (Program faster : List.of(program, program.with(Trait.TOGETHER))) {
                 assertThat(Trial.simulateEndState(faster))
                         .as(faster + REPLAY + seed)

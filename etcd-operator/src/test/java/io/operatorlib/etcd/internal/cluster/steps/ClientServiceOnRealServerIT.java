@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -36,7 +37,7 @@ final class ClientServiceOnRealServerIT {
                 .findFirst()
                 .orElseThrow();
         service.apiVersion("v1").kind("Service").getMetadata().namespace(KEY.namespace());
-        JsonObject json = JSON.getGson().toJsonTree(service).getAsJsonObject();
+        JsonObject json = Codec.SHARED.encodeObject(service);
         return JSON.getGson().fromJson(client.apply(SERVICES, KEY, json, "etcd-operator", true), V1Service.class);
     }
 

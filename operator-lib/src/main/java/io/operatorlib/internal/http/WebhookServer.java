@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -46,6 +47,9 @@ public final class WebhookServer implements WebhookListener {
 
     /** An API server waits for 30 seconds at most. */
     private static final int LONGEST_WAIT_SECONDS = 10;
+
+    /** A review takes milliseconds. A client that stalls must not use up the grace period of the pod. */
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(2);
 
     private final HttpsServer server;
     private final RequestThreads threads;
@@ -204,9 +208,25 @@ public final class WebhookServer implements WebhookListener {
         }
     }
 
+    /** Answers the requests that have arrived first, because an API server does not repeat a conversion whose reply is cut off. */
     @Override
     public void close() {
+        // HttpsServer.stop can wait too, but on JDK 17 an idle server then waits for all of that time
+        boolean drained = drain();
         server.stop(0);
         threads.close();
+        if (drained) {
+            bytes.release(LARGEST_AT_ONCE); // for a second call
+        }
+    }
+
+    /** Takes all memory for requests, so that the present ones have ended and no other begins. */
+    private boolean drain() {
+        try {
+            return bytes.tryAcquire(LARGEST_AT_ONCE, LONGEST_DRAIN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 }

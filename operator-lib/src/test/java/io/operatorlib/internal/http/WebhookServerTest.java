@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.operatorlib.internal.tls.Certificates;
 import io.operatorlib.internal.tls.ClientSslContext;
 import io.operatorlib.internal.tls.Credential;
+import io.operatorlib.internal.tls.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -109,6 +110,30 @@ class WebhookServerTest {
                     .isEqualTo(413);
         } catch (IOException e) {
             assertThat(send("POST", "/convert", bytes("1")).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aRequestThatHasArrivedIsAnsweredBeforeTheServerCloses() throws Exception {
+        var closing = new CompletableFuture<Thread>();
+        try (var leaving =
+                WebhookServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "/convert", body -> {
+                    Thread closer = closing.join();
+                    closer.start();
+                    while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    return body;
+                })) {
+            var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
+            leaving.serve(serving.key(), List.of(serving.certificate()));
+            closing.complete(new Thread(leaving::close));
+
+            var client = new WebhookClient(Duration.ofSeconds(30));
+            String url = "https://127.0.0.1:" + leaving.address().getPort() + "/convert";
+            assertThat(client.post(url, "127.0.0.1", Pem.of(List.of(authority.certificate())), "last"))
+                    .isEqualTo("last");
+            closing.get().join();
         }
     }
 

@@ -116,7 +116,9 @@ public final class ConversionWebhookManager implements AutoCloseable {
         List<Crd> converted =
                 crds.stream().filter(crd -> converts(settings, crd)).toList();
         this.caBundles = new CaBundleSync(kube, converted, settings.secret());
-        this.versions = new ServedVersions(kube, converted, settings.conversions(), settings.secret());
+        var undeclared = new UndeclaredFields(converted);
+        this.versions =
+                new ServedVersions(kube, converted, settings.conversions(), settings.secret(), undeclared::update);
         this.replicas = new WebhookReplicas(kube, settings);
         this.probe = new ConversionProbe(kube, settings, versions);
         this.admissionService =
@@ -124,7 +126,6 @@ public final class ConversionWebhookManager implements AutoCloseable {
         this.admission = new AdmissionSync(kube, rules, settings, admissionService);
         var answers = new HashMap<String, UnaryOperator<String>>();
         var conversions = ConversionReviews.of(settings.conversions());
-        var undeclared = new UndeclaredFields(converted);
         answers.put(ConversionServer.PATH, review -> undeclared.removeFrom(conversions.answer(review)));
         var reviews = new AdmissionReviews(rules.webhooks());
         for (AdmissionPhase phase : AdmissionPhase.values()) {

@@ -15,6 +15,7 @@ import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,8 +40,16 @@ final class ServedVersions {
     private final List<Crd> crds;
     private final List<Conversion<?, ?>> conversions;
     private final String fieldManager;
+    private final BiConsumer<Crd, JsonObject> reader;
 
-    ServedVersions(KubeApi kube, List<Crd> crds, List<Conversion<?, ?>> conversions, String fieldManager) {
+    /** @param reader receives each installed CRD, first before the webhook serves */
+    ServedVersions(
+            KubeApi kube,
+            List<Crd> crds,
+            List<Conversion<?, ?>> conversions,
+            String fieldManager,
+            BiConsumer<Crd, JsonObject> reader) {
+        this.reader = reader;
         this.client = new KubeClient(kube);
         this.crds = crds;
         this.conversions = conversions;
@@ -111,6 +120,7 @@ final class ServedVersions {
         for (Crd crd : crds) {
             Optional<JsonObject> found = client.find(CRDS, key(crd));
             if (found.isPresent()) {
+                reader.accept(crd, found.get());
                 changed |= ensure(crd, found.get(), asked);
             }
         }

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.webhook;
 
+import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Removes fields that a version is known to lack from converted objects. kube-apiserver prunes them itself, except when it converts
@@ -25,23 +28,38 @@ final class UndeclaredFields {
     private record Target(JsonObject schema, DroppedFields removable) {}
 
     /** By API version and kind. */
-    private final Map<List<String>, Target> targets = new HashMap<>();
+    private final Map<List<String>, Target> targets = new ConcurrentHashMap<>();
+
+    /** The operator's own CRDs, by name. */
+    private final Map<String, CrdManifest> manifests = new HashMap<>();
 
     UndeclaredFields(List<Crd> crds) {
         for (Crd crd : crds) {
-            var manifest = new CrdManifest(Json.parse(crd.json()));
-            for (CrdVersion version : crd.versions()) {
-                var kind = version.kind();
-                JsonObject schema = manifest.schema(kind.version());
-                var paths = new ArrayList<>(DroppedFields.in(manifest.json()).paths());
-                if (kind.status().equals(crd.kind().status())) {
-                    listConditionFields(manifest.schema(crd.kind().version())).stream()
-                            .filter(name -> !listConditionFields(schema).contains(name))
-                            .forEach(name -> paths.add(".status.conditions[]." + name));
-                }
-                if (!paths.isEmpty()) {
-                    targets.put(List.of(kind.apiVersion(), kind.kind()), new Target(schema, new DroppedFields(paths)));
-                }
+            JsonObject own = Json.parse(crd.json());
+            manifests.put(crd.name(), new CrdManifest(own));
+            update(crd, own);
+        }
+    }
+
+    /** Takes note of the installed CRD. There a spoke has the conditions of a hub if it is the hub of another release. */
+    void update(Crd crd, JsonObject installed) {
+        CrdManifest manifest = Objects.requireNonNull(manifests.get(crd.name()));
+        for (CrdVersion version : crd.versions()) {
+            var kind = version.kind();
+            JsonObject schema = manifest.schema(kind.version());
+            var paths = new ArrayList<>(DroppedFields.in(manifest.json()).paths());
+            if (kind.status().equals(crd.kind().status())) {
+                Set<String> declared = Sets.union(
+                        listConditionFields(schema),
+                        listConditionFields(new CrdManifest(installed).schema(kind.version())));
+                Sets.difference(listConditionFields(manifest.schema(crd.kind().version())), declared)
+                        .forEach(name -> paths.add(".status.conditions[]." + name));
+            }
+            var key = List.of(kind.apiVersion(), kind.kind());
+            if (paths.isEmpty()) {
+                targets.remove(key);
+            } else {
+                targets.put(key, new Target(schema, new DroppedFields(paths)));
             }
         }
     }

@@ -2,19 +2,22 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.NamedReconciler;
+import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -389,6 +392,35 @@ public record Controller<S, T>(
     }
 
     /**
+     * Declares a finalizer, and the function that plans the cleanup of a deleted resource.
+     *
+     * <pre>{@code
+     * controller.cleanup("example.com/dns-record", SiteOperator::unregister)
+     * }</pre>
+     *
+     * <p>The library stores the finalizer before it carries out the first plan for a resource. For a deleted resource it calls this
+     * function instead of the reconciler, and removes the finalizer when all steps of the function's plan are done. A plan without
+     * steps is done at once; to say "not yet", use {@link Plan#waitUntil}. Several cleanups run one after the other.
+     */
+    public Controller<S, T> cleanup(String finalizer, Reconciler<S, T> function) {
+        return cleanup(finalizer, resource -> true, function);
+    }
+
+    /**
+     * As {@link #cleanup(String, Reconciler)}, for a cleanup that only some resources need. The others have no finalizer, so users can
+     * delete them while the operator is away.
+     *
+     * @param needed a pure function. If it turns false before the deletion, the finalizer is removed without a cleanup
+     */
+    public Controller<S, T> cleanup(String finalizer, Predicate<Resource<S, T>> needed, Reconciler<S, T> function) {
+        var cleanup =
+                new DeclaredCleanup<>(finalizer, Objects.requireNonNull(needed), Objects.requireNonNull(function));
+        return draft().withFinalizers(plus(finalizers, finalizer))
+                .withReconciler(DeclaredFunctions.of(this).withCleanup(cleanup))
+                .build();
+    }
+
+    /**
      * Declares a finalizer, which plans can then keep on a resource with {@link Plan#finalizer}. The controller removes
      * only finalizers that it declares.
      */
@@ -421,7 +453,8 @@ public record Controller<S, T>(
 
     /** Sets the reconciler. */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
-        return draft().withReconciler(planner).build();
+        return draft().withReconciler(DeclaredFunctions.of(this).withReconciler(planner))
+                .build();
     }
 
     /**
@@ -431,7 +464,7 @@ public record Controller<S, T>(
      * @param name lower-case letters, digits and {@code -}; unique among the controllers of the kind
      */
     public Controller<S, T> reconcile(String name, Reconciler<S, T> planner) {
-        return reconcile(new NamedReconciler<>(name, planner));
+        return reconcile(DeclaredFunctions.named(name, planner));
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -49,8 +50,11 @@ public final class GeneratedSecret {
     private final V1Secret template;
     private final Map<String, Value> values;
     private final Set<Option> options;
+    private final @Nullable String rotation;
 
-    private GeneratedSecret(V1Secret template, Map<String, Value> values, Set<Option> options) {
+    private GeneratedSecret(
+            V1Secret template, Map<String, Value> values, Set<Option> options, @Nullable String rotation) {
+        this.rotation = rotation;
         this.template = template;
         this.values = values;
         this.options = options;
@@ -63,7 +67,7 @@ public final class GeneratedSecret {
      * @throws IllegalArgumentException if the Secret has no name, or was read from the API
      */
     public static GeneratedSecret of(V1Secret template) {
-        return new GeneratedSecret(Plan.built(template), Map.of(), Set.of());
+        return new GeneratedSecret(Plan.built(template), Map.of(), Set.of(), null);
     }
 
     /** Adds a key with 32 random letters and digits. */
@@ -91,7 +95,7 @@ public final class GeneratedSecret {
 
     /**
      * Changes and removes labels, annotations and fixed values with the template, as an apply does. The random values stay.
-     * This needs the permission to patch Secrets.
+     * This needs the permission to patch Secrets. With {@link Defaults#V0_3}, every generated Secret is synced.
      */
     public GeneratedSecret synced() {
         return with(Option.SYNCED);
@@ -103,6 +107,32 @@ public final class GeneratedSecret {
      */
     public GeneratedSecret renewable() {
         return with(Option.RENEWABLE);
+    }
+
+    /**
+     * Draws new values each time that this text changes. Call it in every plan, with an empty text while no rotation is requested.
+     *
+     * <pre>{@code
+     * secret.rotatedPer(seen.meta().annotations().getOrDefault("example.com/rotate", ""))
+     * }</pre>
+     *
+     * <p>One patch writes the new values and records the text, so a crash causes no second rotation. Later steps see the new values.
+     * The first text that an existing Secret gets from a resource is only recorded, and an empty text never rotates. A Secret that a
+     * user has supplied stays as it is.
+     *
+     * @throws IllegalStateException if the Secret is immutable
+     */
+    public GeneratedSecret rotatedPer(String request) {
+        if (Boolean.TRUE.equals(template.getImmutable())) {
+            throw new IllegalStateException(
+                    this + " is immutable, so it cannot get new values: put the request into its name");
+        }
+        return new GeneratedSecret(template, values, options, Objects.requireNonNull(request));
+    }
+
+    /** The text of {@link #rotatedPer}; empty if that was not called. */
+    public Optional<String> rotationRequest() {
+        return Optional.ofNullable(rotation);
     }
 
     /** Tells whether the Secret is {@link #renewable}. */
@@ -123,7 +153,7 @@ public final class GeneratedSecret {
     private GeneratedSecret with(Option option) {
         var more = EnumSet.of(option);
         more.addAll(options);
-        return new GeneratedSecret(template, values, more);
+        return new GeneratedSecret(template, values, more, rotation);
     }
 
     private GeneratedSecret with(String key, Value value) {
@@ -141,7 +171,7 @@ public final class GeneratedSecret {
         }
         var more = new TreeMap<>(values);
         more.put(key, value);
-        return new GeneratedSecret(template, more, options);
+        return new GeneratedSecret(template, more, options, rotation);
     }
 
     /** The Secret without its random values. */
@@ -169,7 +199,8 @@ public final class GeneratedSecret {
         return other instanceof GeneratedSecret that
                 && template.equals(that.template)
                 && values.equals(that.values)
-                && options.equals(that.options);
+                && options.equals(that.options)
+                && Objects.equals(rotation, that.rotation);
     }
 
     @Override

@@ -46,6 +46,7 @@ public final class Observed<S, T> {
     private final Outcome lastOutcome;
     private final Instant now;
     private final long nonce;
+    private final Defaults defaults;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
@@ -63,6 +64,7 @@ public final class Observed<S, T> {
         this.lastOutcome = builder.lastOutcome;
         this.now = builder.now;
         this.nonce = builder.nonce;
+        this.defaults = builder.defaults;
         this.restMissing = builder.restMissing;
     }
 
@@ -368,6 +370,11 @@ public final class Observed<S, T> {
         return owned.getOrDefault(type, List.of()).stream().findFirst().map(type::cast);
     }
 
+    /** The rules by which the plan for this observation is carried out. */
+    Defaults defaults() {
+        return defaults;
+    }
+
     /** Builds an observation. */
     public static final class Builder<S, T> {
         private final Kind<S, T> kind;
@@ -383,6 +390,7 @@ public final class Observed<S, T> {
         private Outcome lastOutcome = new Outcome.None();
         private Instant now = Instant.EPOCH;
         private long nonce;
+        private Defaults defaults = Defaults.V0_2;
 
         private Builder(Kind<S, T> kind, Resource<S, T> resource, boolean restMissing) {
             this.kind = kind;
@@ -492,6 +500,16 @@ public final class Observed<S, T> {
 
         public Builder<S, T> nonce(long random) {
             nonce = random;
+            return this;
+        }
+
+        /**
+         * Sets the rules of the operator. The engine calls this; a unit test does not need to.
+         *
+         * @hidden
+         */
+        public Builder<S, T> defaults(Defaults rules) {
+            defaults = rules;
             return this;
         }
 

@@ -8,6 +8,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.install.HelmChart;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * <pre>{@code
  * public static void main(String[] args) {
  *     Operator.named("site-operator")
+ *             .defaults(Defaults.V0_3)
  *             .crd(Crd.hub(SITE))
  *             .controller(Controller.of(SITE).owns(V1Deployment.class).reconcile(SiteOperator::reconcile))
  *             .run(args);
@@ -56,6 +58,17 @@ public final class Operator {
         return new Operator(ImmutableOperatorParts.of(name));
     }
 
+    /**
+     * Selects the rules by which the library treats this operator. Use the latest {@link Defaults} for a new operator. Without this
+     * call, an operator has the rules of release 0.2.0.
+     *
+     * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
+     */
+    public Operator defaults(Defaults defaults) {
+        DeclaredFunctions.check(parts.controllers(), defaults);
+        return new Operator(parts.withDefaults(defaults));
+    }
+
     /** Adds a CRD, which is registered at startup, before any controller starts. */
     public Operator crd(Crd crd) {
         return new Operator(parts.withCrds(plus(parts.crds(), crd)));
@@ -69,14 +82,12 @@ public final class Operator {
     /**
      * Adds a controller.
      *
-     * @throws IllegalArgumentException if it has no reconciler
+     * @throws IllegalArgumentException if it has no reconciler, or lacks something that the {@link #defaults} need
      */
     public Operator controller(Controller<?, ?> controller) {
-        if (controller.reconciler() == null) {
-            throw new IllegalArgumentException(
-                    "the controller of " + controller.kind() + " has no reconciler: add .reconcile(...)");
-        }
-        return new Operator(parts.withControllers(plus(parts.controllers(), controller)));
+        List<Controller<?, ?>> all = plus(parts.controllers(), controller);
+        DeclaredFunctions.check(all, parts.defaults());
+        return new Operator(parts.withControllers(all));
     }
 
     /** Adds options for the controllers of one kind. Those of several calls add up, but must not set different retry delays. */

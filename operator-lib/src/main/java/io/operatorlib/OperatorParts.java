@@ -10,11 +10,11 @@ import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.CrdRegistration;
+import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
-import io.operatorlib.internal.engine.NamedReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.internal.engine.shard.ShardSettings;
@@ -48,6 +48,11 @@ abstract class OperatorParts {
 
     @Value.Parameter
     abstract String name();
+
+    @Value.Default
+    Defaults defaults() {
+        return Defaults.V0_2;
+    }
 
     abstract List<Crd> crds();
 
@@ -272,7 +277,7 @@ abstract class OperatorParts {
     }
 
     private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
-        NamedReconciler.requireDistinct(controllers());
+        DeclaredFunctions.requireDistinctNames(controllers());
         var flags = new HashMap<KindRef, Set<EngineSettings.Flag>>();
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
         for (ControllerOptions each : options()) {
@@ -294,6 +299,7 @@ abstract class OperatorParts {
                 by,
                 local,
                 flags,
+                defaults(),
                 Observed::withoutDeletion);
     }
 }

@@ -42,7 +42,7 @@ public sealed interface Outcome {
     }
 
     /**
-     * A step failed, and the steps after it were not tried.
+     * A step failed, and the steps after it were not tried. A plan that has stopped to wait has the reason {@code Waiting}.
      *
      * <pre>{@code
      * boolean replace = seen.lastOutcome() instanceof Outcome.Failed failed

@@ -1,9 +1,11 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.internal.engine.attempt.ApplyGroup;
-import io.operatorlib.internal.engine.attempt.DryRunCreation;
-import io.operatorlib.internal.engine.attempt.FinalizerRelease;
+import io.operatorlib.internal.engine.markers.ApplyGroup;
+import io.operatorlib.internal.engine.markers.DryRunCreation;
+import io.operatorlib.internal.engine.markers.FinalizerRelease;
+import io.operatorlib.internal.engine.markers.RunOnce;
+import io.operatorlib.internal.engine.markers.WaitUntil;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +30,21 @@ import org.jspecify.annotations.Nullable;
  *         .condition(Condition.ready(ready > 0, "Serving", "ready replicas: " + ready));
  * }</pre>
  *
- * <p>The library carries out the steps in order and stops at the first one that fails. Then it writes the status, if it
- * has changed.
+ * <p>The library carries out the steps from top to bottom, and then writes the status. With {@link Defaults#V0_3}:
+ *
+ * <ul>
+ *   <li>A step that fails stops the plan. So do {@link #applyAndWait} and {@link #waitUntil} while they wait.
+ *   <li>After another step that waits, such as an incomplete {@link Rollout}, objects are still applied, created and generated. The plan
+ *       stops at the next step that would run an action, patch, delete, prune or remember something.
+ *   <li>An {@linkplain #independently(UnaryOperator) independent} part holds back no later step, except {@link #prune()}.
+ * </ul>
  *
  * @param status the new status; null leaves the stored fields unchanged. Fields and conditions that others have
  *     written stay in either case
  * @param steps in order
  * @param conditions one of each type
  * @param notes the Kubernetes Events
- * @param finalizers the finalizers that the resource needs. They are stored before the first step. If the resource is
- *     being deleted, those that the plan does not name are removed after the last step
+ * @param finalizers those of {@link #finalizer}
  * @param requeueAfter when to reconcile again, even if nothing changes
  */
 public record Plan<T>(
@@ -119,9 +127,38 @@ public record Plan<T>(
         return then(new Step.Apply(built(object)));
     }
 
-    /** Applies a Deployment, StatefulSet or DaemonSet, or runs a Job, so that the rollout can become complete. */
+    /**
+     * Applies a Deployment, StatefulSet or DaemonSet, or runs a Job. With {@link Defaults#V0_3}, the step is done when the rollout is
+     * {@linkplain Rollout#complete complete}. Later objects are applied meanwhile; {@link #applyAndWait} holds them back.
+     */
     public Plan<T> apply(Rollout rollout) {
-        return rollout.addedTo(this);
+        return rollout.addTo(this, /* awaited= */ false);
+    }
+
+    /**
+     * Applies a rollout, and stops the plan here until the rollout is complete. Needs {@link Defaults#V0_3}.
+     *
+     * <pre>{@code
+     * return Plan.of(status).applyAndWait(database).applyAndWait(migration).apply(web).prune();
+     * }</pre>
+     */
+    public Plan<T> applyAndWait(Rollout rollout) {
+        return rollout.addTo(this, /* awaited= */ true);
+    }
+
+    /**
+     * Stops the plan here unless {@code ready} is true. The objects of the later steps stay as they are, and a
+     * {@linkplain Controller#cleanup cleanup} keeps its finalizer. The next plan is made when something observed changes, or after
+     * {@link #requeueAfter}. Needs {@link Defaults#V0_3}.
+     *
+     * <pre>{@code
+     * return plan.waitUntil(queue.isEmpty(), "the queue is empty").run(new DeleteQueue(name));
+     * }</pre>
+     *
+     * @param what completes the message "waiting until …" in the condition {@code Reconciled}
+     */
+    public Plan<T> waitUntil(boolean ready, String what) {
+        return run(new WaitUntil(ready, Objects.requireNonNull(what)));
     }
 
     /**
@@ -138,7 +175,7 @@ public record Plan<T>(
      * a plan changes or {@linkplain #forget forgets} it.
      *
      * <pre>{@code
-     * return seen.remembered("welcomed").isPresent() ? plan : plan.run(new SendWelcome()).remember("welcomed", "yes");
+     * return plan.remember("first-image", seen.remembered("first-image").orElse(seen.spec().image()));
      * }</pre>
      *
      * <p>If the kind is not one of the operator's CRDs, declare the verb {@code patch}:
@@ -157,10 +194,11 @@ public record Plan<T>(
     }
 
     /**
-     * Deletes the owned objects that the controller has applied before, and that no step of this plan names. Volume claims,
-     * volumes and namespaces stay: only {@link #prune(Class)} deletes them. The step waits
-     * until all steps before it are done, also those that {@linkplain #when wait} or fail {@link #independently}, and until nothing is
-     * {@linkplain Observed#unknown unknown}. Among the steps, a role binding waits only for those of other bindings.
+     * Deletes the owned objects that the controller has applied before, and that no step of this plan names. The step waits until all
+     * steps before it are done, also those of independent parts, and until nothing is {@linkplain Observed#unknown unknown}.
+     *
+     * <p>Volume claims, volumes and namespaces stay, and with {@link Defaults#V0_3} also custom resources: they may hold data, so only
+     * {@link #prune(Class)} and {@link #prune(ObjectKind)} delete them.
      */
     public Plan<T> prune() {
         return then(new Step.Prune(null));
@@ -245,6 +283,18 @@ public record Plan<T>(
     }
 
     /**
+     * Runs an action and then {@linkplain #remember remembers} a value, unless the key has that value already. So the action runs again
+     * when the value changes. It also runs again if the operator crashes before the value is stored. Needs {@link Defaults#V0_3}.
+     *
+     * <pre>{@code
+     * return plan.runOnce("welcomed", seen.spec().admin(), new SendWelcome(seen.spec().admin()));
+     * }</pre>
+     */
+    public Plan<T> runOnce(String key, String value, ExternalAction action) {
+        return run(new RunOnce(Objects.requireNonNull(action), new Step.Remember(key, Objects.requireNonNull(value))));
+    }
+
+    /**
      * Runs an action on an external system.
      *
      * @deprecated use {@link #run(ExternalAction)}
@@ -287,15 +337,20 @@ public record Plan<T>(
     }
 
     /**
-     * Like {@link #and}, but a failure in the other plan does not stop the steps that follow it. The failure is still reported
-     * and retried, and the finalizers of a deleted resource stay until it ends. Later {@link #prune()} and
-     * {@link #remember} steps wait for the other plan, and so does an action that is to be remembered together with a failed one.
-     * A value does not wait if all that is missing are applies that were refused, and none of them runs a Job.
+     * Adds a part that does not hold back the later steps if it fails or waits. A failure is still reported and retried. Only a later
+     * {@link #prune()} and the end of a {@linkplain Controller#cleanup cleanup} wait for the part.
      *
      * <pre>{@code
-     * return Plan.of(status).independently(monitoring(seen)).independently(ingress(seen)).and(server(seen));
+     * return Plan.of(status).independently(part -> part.apply(dashboard)).apply(server);
      * }</pre>
+     *
+     * @param part adds the steps to an empty plan
      */
+    public Plan<T> independently(UnaryOperator<Plan<T>> part) {
+        return independently(part.apply(withoutStatus()));
+    }
+
+    /** As {@link #independently(UnaryOperator)}, for a part that is a plan already. Its reports are joined as by {@link #and}. */
     public Plan<T> independently(Plan<? extends T> other) {
         List<Step> group = other.steps.isEmpty() ? List.of() : List.of(new Step.Independent(other.steps));
         return and(

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
+import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.Remembered;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,6 +166,19 @@ public final class Rollout {
         };
     }
 
+    /**
+     * The condition {@code Ready} for several rollouts. It is that of the first rollout that is not complete, or else of the last one.
+     *
+     * <pre>{@code
+     * plan.condition(Rollout.allReady(database, migration, web))
+     * }</pre>
+     */
+    public static Condition allReady(Rollout first, Rollout... others) {
+        return Stream.of(others)
+                .reduce(first, (earlier, later) -> earlier.complete() ? later : earlier)
+                .readyCondition();
+    }
+
     /** The workload as {@link Plan#apply(Rollout)} writes it. A unit test can give it a status, and observe it. */
     public KubernetesObject desired() {
         var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
@@ -192,7 +207,22 @@ public final class Rollout {
         return new JobRun(seen, topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
     }
 
-    <T> Plan<T> addedTo(Plan<T> plan) {
+    /** @param awaited whether all later steps wait for the rollout */
+    <T> Plan<T> addTo(Plan<T> plan, boolean awaited) {
+        if (!awaited && seen.defaults() == Defaults.V0_2) {
+            return addSteps(plan);
+        }
+        Plan<T> own = addSteps(Plan.withoutStatus());
+        for (Plan.Note warning : own.events()) {
+            plan = plan.warningEvent(warning.reason(), warning.message());
+        }
+        var workload =
+                with(desired, new V1ObjectMeta().namespace(key.namespace()).name(key.name()));
+        return plan.run(new RolloutSteps(
+                workload, own.steps(), complete(), progress.get().message(), awaited));
+    }
+
+    private <T> Plan<T> addSteps(Plan<T> plan) {
         for (String need : progress.get().needs()) {
             plan = plan.warningEvent(WorkloadInspector.NEEDS_ACTION, this + ": " + need);
         }

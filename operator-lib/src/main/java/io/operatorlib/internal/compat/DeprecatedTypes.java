@@ -30,6 +30,11 @@ public final class DeprecatedTypes {
         return wrapped(step.act());
     }
 
+    /** The step that runs an action. */
+    public static Step stepOf(ExternalAction action) {
+        return new Step.Perform(action);
+    }
+
     /** The class that the user gave an action. */
     public static Class<?> classOf(ExternalAction action) {
         return unwrapped(action).getClass();

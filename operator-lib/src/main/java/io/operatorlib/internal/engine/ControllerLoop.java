@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
+import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -16,6 +17,8 @@ import io.operatorlib.internal.engine.monitor.LoopLog;
 import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
+import io.operatorlib.internal.engine.records.RecordTexts;
+import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
@@ -206,7 +209,14 @@ final class ControllerLoop<S, T> {
             return Optional.empty();
         }
         var now = new Explanations.Now(
-                queue.place(key), state.outcomes.of(key), state.poller.shown(key), state.pendingWrites.none(key));
+                queue.place(key),
+                state.outcomes.of(key),
+                state.poller.shown(key),
+                state.pendingWrites.none(key),
+                state.observer
+                        .selected(key)
+                        .map(resource -> RecordTexts.describe(RememberedValues.of(resource.json())))
+                        .orElse(List.of()));
         return explanations.explain(controller.kind().kind(), key, now);
     }
 
@@ -319,6 +329,9 @@ final class ControllerLoop<S, T> {
             Optional<Duration> requeueAfter = done.requeueAfter();
             metrics.ended(
                     requeueAfter.isPresent() ? LoopMetrics.Result.REQUEUE_AFTER : LoopMetrics.Result.SUCCESS, took);
+            if (state.outcomes.of(key) instanceof Outcome.Failed waiting) {
+                metrics.exposeFailing(waiting.reason(), state.outcomes);
+            }
             result.observed().ifPresent(watchdog::done);
             queue.settle(key);
             endWrites(key, result, requeueAfter);

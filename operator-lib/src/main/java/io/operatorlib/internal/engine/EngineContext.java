@@ -103,7 +103,9 @@ final class EngineContext {
         this.managers = new FieldManagers(
                 operator,
                 controllers,
-                controllers.stream().map(NamedReconciler::nameOf).toList(),
+                controllers.stream()
+                        .map(controller -> DeclaredFunctions.of(controller).name())
+                        .toList(),
                 adoptions);
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(

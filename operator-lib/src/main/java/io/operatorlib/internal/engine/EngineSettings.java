@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine;
 
+import io.operatorlib.Defaults;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -42,6 +43,7 @@ public record EngineSettings(
         @Nullable LeaderElection election,
         boolean local,
         Map<KindRef, Set<Flag>> flags,
+        Defaults defaults,
         BeforeDeletion beforeDeletion) {
     /** The options of a kind that cannot conflict with others: see {@link io.operatorlib.ControllerOptions}. */
     public enum Flag {
@@ -86,7 +88,16 @@ public record EngineSettings(
         var quiet = new HashMap<>(loops);
         quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite()));
         return new EngineSettings(
-                namespaces, namespaceLabels, skipsForbidden, quiet, shard, election, local, flags, beforeDeletion);
+                namespaces,
+                namespaceLabels,
+                skipsForbidden,
+                quiet,
+                shard,
+                election,
+                local,
+                flags,
+                defaults,
+                beforeDeletion);
     }
 
     boolean has(Kind<?, ?> kind, Flag flag) {

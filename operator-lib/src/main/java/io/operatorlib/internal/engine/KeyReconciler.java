@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -9,7 +10,6 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -19,18 +19,23 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.guard.SpecGuard;
+import io.operatorlib.internal.engine.inference.Inference;
+import io.operatorlib.internal.engine.objects.ObjectWriter;
+import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
+import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlanExecutor;
-import io.operatorlib.internal.engine.write.PreservedValues;
-import io.operatorlib.internal.engine.write.StatusWriter;
-import io.operatorlib.internal.engine.write.StepRunner;
-import io.operatorlib.internal.engine.write.VerifiedApplies;
+import io.operatorlib.internal.engine.records.Memory;
+import io.operatorlib.internal.engine.status.StatusWriter;
+import io.operatorlib.internal.engine.steps.StepRunner;
+import io.operatorlib.internal.engine.versions.PreservedValues;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.pods.WorkloadInspector;
+import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -99,14 +104,7 @@ final class KeyReconciler<S, T> {
                 context.applier(controller));
         this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
-        var runner = new StepRunner<>(controller, context.codec, context.caches, writer, verified, scheduler);
-        this.executor = new PlanExecutor<>(
-                controller,
-                runner,
-                writer,
-                state.poller,
-                scheduler,
-                context.settings.has(kind, EngineSettings.Flag.EXPLICIT_REMOVAL));
+        this.executor = createExecutor(controller, context, writer, verified, state.poller);
         this.status = new StatusWriter<>(
                 controller,
                 context.codec,
@@ -114,6 +112,29 @@ final class KeyReconciler<S, T> {
                 writer,
                 scheduler,
                 context.settings.of(kind).readyDespite());
+    }
+
+    private static <S, T> PlanExecutor<S, T> createExecutor(
+            Controller<S, T> controller,
+            EngineContext context,
+            Writer writer,
+            VerifiedApplies verified,
+            ActionListener listener) {
+        Defaults defaults = context.settings.defaults();
+        boolean infers = defaults == Defaults.V0_2;
+        boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
+        var memory = new Memory(controller.kind(), writer, defaults);
+        var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory);
+        return new PlanExecutor<>(
+                controller,
+                DeclaredFunctions.of(controller).cleanups(),
+                new StepRunner<>(controller, context.codec, objects, verified, context.scheduler, defaults),
+                listener,
+                context.scheduler,
+                infers
+                        ? Optional.of(new Inference<>(controller, explicit, context.settings.beforeDeletion()::of))
+                        : Optional.empty(),
+                explicit || !infers);
     }
 
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {
@@ -157,7 +178,7 @@ final class KeyReconciler<S, T> {
                     state.outcomes.of(key),
                     state.poller::shown,
                     gaps(key),
-                    seen -> workloads.addTo(seen, attempt::repeatAfter));
+                    seen -> completeObservation(attempt, seen));
             held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
             // a move would count as the user's edit that ends a hold
             if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
@@ -197,14 +218,10 @@ final class KeyReconciler<S, T> {
         return state.observer.gaps(key, () -> ignoresOthers ? List.of() : context.readiness.heldBack());
     }
 
-    /** The steps that a deleted resource would have if it stayed. If the reconciler does not tell, all steps count as cleanup. */
-    private List<Step> planWithoutDeletion(Observed<S, T> seen) {
-        try {
-            return reconciler
-                    .reconcile(context.settings.beforeDeletion().of(seen))
-                    .steps();
-        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
-            return List.of(); // a spec that no plan can serve must not block its own cleanup
+    private void completeObservation(ReconcileAttempt attempt, Observed.Builder<S, T> seen) {
+        workloads.addTo(seen, attempt::repeatAfter);
+        if (executor.runsAsStated(() -> seen.build().deleting())) {
+            seen.defaults(Defaults.V0_3);
         }
     }
 
@@ -221,10 +238,27 @@ final class KeyReconciler<S, T> {
                 return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);
             }
         }
+        Optional<Reconciler<S, T>> function;
+        try {
+            function = executor.chooseFunction(attempt, from);
+        } catch (StaleObservationException | LeadershipLostException e) {
+            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            return withoutPlan(attempt, Failure.of(PlanExecutor.MEMORY, e));
+        }
+        if (function.isEmpty()) {
+            state.outcomes.done(from.key());
+            return new ReconcileResult(new End.Done(Optional.empty()), Optional.of(from.meta()), List.of(), List.of());
+        }
+        return planAndExecute(attempt, from, function.get());
+    }
+
+    private ReconcileResult planAndExecute(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
+            throws InterruptedException {
         attempt.begin(Failure.PLAN);
         @Nullable Plan<T> plan;
         try {
-            plan = reconciler.reconcile(from.seen());
+            plan = function.reconcile(from.seen());
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);
@@ -253,25 +287,32 @@ final class KeyReconciler<S, T> {
 
     private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
             throws InterruptedException {
-        ReconcileResult executed = executor.execute(attempt, from, plan, () -> planWithoutDeletion(from.seen()));
+        PlanExecutor.Executed ended = executor.execute(attempt, from, plan);
+        ReconcileResult executed = ended.result();
         verified.endPlan(from.key());
         if (executed.end() instanceof End.Stale) {
             return executed;
         }
         Instant now = scheduler.now();
-        Outcome outcome = executed.end() instanceof End.Failed failed
-                ? state.outcomes.failed(from.key(), failed.failure(), now)
+        // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
+        Optional<Failure> unfinished =
+                executed.end() instanceof End.Failed failed ? Optional.of(failed.failure()) : ended.waiting();
+        Outcome outcome = unfinished.isPresent()
+                ? state.outcomes.failed(from.key(), unfinished.get(), now)
                 : state.outcomes.done(from.key());
-        boolean released = executed.end() instanceof End.Done && executor.releases(from, plan);
         var written =
-                released ? StatusWriter.Written.of(executed) : status.write(attempt, from, plan, outcome, executed);
+                ended.gone() ? StatusWriter.Written.of(executed) : status.write(attempt, from, plan, outcome, executed);
         if (attempt.mayWrite()) {
             var events = new ArrayList<>(plan.events());
             events.addAll(attempt.warnings());
             state.gauges.warning(from.key()).ifPresent(events::add);
             written.refused().ifPresent(why -> events.add(new Plan.Note(true, "StatusRefused", why.message())));
             if (written.hidden() && outcome instanceof Outcome.Failed failed) {
-                events.addAll(warning(failed));
+                events.addAll(
+                        ended.waiting().isEmpty()
+                                ? warning(failed)
+                                : List.of(new Plan.Note(
+                                        false, failed.reason(), failed.step() + ": " + failed.message())));
             }
             context.events.record(from.seen().kind(), from.meta(), events, now);
         }

@@ -20,13 +20,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the namespace in which the {@linkplain #keyOf keys about children} were first made
  * @param writtenFor the resource that had the values when they were last stored
+ * @param uid the UID of that resource; empty if the values were stored with {@link io.operatorlib.Defaults#V0_2}
  */
-public record RememberedValues(NavigableMap<String, String> values, String origin, ResourceKey writtenFor) {
+public record RememberedValues(NavigableMap<String, String> values, String origin, ResourceKey writtenFor, String uid) {
     public static final String CONDITION = "Remembered";
     public static final String HEADER = "operatorlib.io/remembered";
 
     /** With this annotation a user confirms that a resource was restored into the namespace that it names. */
     public static final String RESTORED_INTO = "operatorlib.io/restored-into";
+
+    /** With this annotation a user confirms that the resource has the data of the original. Its value is the resource's UID. */
+    public static final String KEEP = "operatorlib.io/keep-remembered";
+
+    /** With this annotation a user lets the resource start without the values of the original. Its value is the resource's UID. */
+    public static final String DISCARD = "operatorlib.io/discard-remembered";
 
     /** Reads the annotations alone. */
     public static RememberedValues of(ResourceKey resource, Map<String, String> annotations) {
@@ -56,20 +63,44 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
 
     private static RememberedValues withHeader(
             NavigableMap<String, String> values, JsonObject header, ResourceKey own) {
-        // under another name the resource is a copy, which has children of its own
-        return Json.text(header, "name").equals(own.name())
-                ? new RememberedValues(
-                        values,
-                        Json.text(header, "origin"),
-                        new ResourceKey(Json.text(header, "namespace"), own.name()))
-                : new RememberedValues(values, own.namespace(), own);
+        String name = Json.text(header, "name");
+        if (name.equals(own.name())) {
+            return new RememberedValues(
+                    values,
+                    Json.text(header, "origin"),
+                    new ResourceKey(Json.text(header, "namespace"), name),
+                    Json.text(header, "uid"));
+        }
+        // under another name the resource is a copy, and the values describe the children and the actions of its
+        // original
+        return new RememberedValues(name.isEmpty() ? values : new TreeMap<>(), own.namespace(), own, "");
     }
 
-    /** Tells whether a resource has a copy that its annotations do not reflect. */
-    public static boolean isBehindCopy(JsonObject resource) {
-        String copy = hashOfCopy(resource);
-        return !copy.isEmpty()
-                && !copy.equals(Json.text(parse(Json.text(resource, "metadata", "annotations", HEADER)), "copy"));
+    /** Tells whether the annotations of a resource differ from the values that count. */
+    public static boolean hasOutdatedAnnotations(JsonObject resource) {
+        return isBehindCopy(resource) || findOriginal(resource).isPresent();
+    }
+
+    /** The name of the resource from which this one has its annotations; empty if that is its own name. */
+    public static Optional<String> findOriginal(JsonObject resource) {
+        return Optional.of(Json.text(readHeader(resource), "name"))
+                .filter(name -> !name.isEmpty() && !name.equals(Json.text(resource, "metadata", "name")));
+    }
+
+    /** Tells whether a resource has a copy that its annotations do not reflect. An export that is applied again brings its header back. */
+    private static boolean isBehindCopy(JsonObject resource) {
+        JsonObject copy = parse(storedCopy(resource));
+        if (!(copy.get("values") instanceof JsonObject copied)) {
+            return false;
+        }
+        JsonObject header = readHeader(resource);
+        return !Remembered.hash(copied).equals(Json.text(header, "copy"))
+                || !Json.text(copy, "name").equals(Json.text(header, "name"))
+                || !Json.text(copy, "uid").equals(Json.text(header, "uid"));
+    }
+
+    private static JsonObject readHeader(JsonObject resource) {
+        return parse(Json.text(resource, "metadata", "annotations", HEADER));
     }
 
     private static String hashOfCopy(JsonObject resource) {
@@ -100,7 +131,7 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
     }
 
     /** @param changes a null value removes its key */
-    public RememberedValues with(ResourceKey resource, Map<String, @Nullable String> changes) {
+    public RememberedValues with(ResourceKey resource, String ownUid, Map<String, @Nullable String> changes) {
         var changed = new TreeMap<>(values);
         changes.forEach((key, value) -> {
             if (value == null) {
@@ -109,7 +140,7 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
                 changed.put(key, value);
             }
         });
-        return new RememberedValues(changed, origin, resource);
+        return new RememberedValues(changed, origin, resource, ownUid);
     }
 
     /** The key under which the library remembers something about a child, in whichever namespace the resource is now. */
@@ -155,6 +186,9 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
         header.addProperty("namespace", writtenFor.namespace());
         header.addProperty("name", writtenFor.name());
         header.addProperty("origin", origin);
+        if (!uid.isEmpty()) {
+            header.addProperty("uid", uid);
+        }
         return header;
     }
 

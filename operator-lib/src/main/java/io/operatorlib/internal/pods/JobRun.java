@@ -10,11 +10,11 @@ import io.operatorlib.internal.engine.fields.SpecComparison;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Decides what a Job needs to run once for its input: a pure function of an observation.
@@ -27,6 +27,9 @@ public final class JobRun {
 
     /** The hash of the success and its {@link Revision#normal} form. Earlier releases know only the first. */
     private static final String ORDER = "job-order";
+
+    /** The topics of the values that a resource remembers about a Job. */
+    public static final List<String> TOPICS = List.of(SUCCESS, ORDER);
 
     private final Observed<?, ?> seen;
     private final V1Job desired;
@@ -52,7 +55,7 @@ public final class JobRun {
 
     /** Tells whether an annotation of a resource is about the success of a Job. */
     public static boolean isRecord(String annotation) {
-        return Stream.of(SUCCESS, ORDER).anyMatch(topic -> annotation.startsWith(Remembered.annotation(topic) + "."));
+        return TOPICS.stream().anyMatch(topic -> annotation.startsWith(Remembered.annotation(topic) + "."));
     }
 
     public WorkloadProgress progress() {
@@ -70,7 +73,7 @@ public final class JobRun {
         WorkloadProgress own = hasSucceeded() ? WorkloadProgress.SUCCEEDED : read(job);
         boolean idle = own.state() == WorkloadProgress.State.UNDER_WAY
                 && Json.number(0, Codec.SHARED.encodeObject(job), "status", "ready") == 0;
-        return idle && !revision.ofSpec() && !Revision.hasSpec(job, desired)
+        return idle && !revision.ofSpec() && !Revision.wasCreatedFrom(job, desired)
                 ? own.needing("the Job has an earlier spec. Delete it if it does not start")
                 : own;
     }

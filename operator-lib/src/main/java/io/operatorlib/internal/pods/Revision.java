@@ -3,11 +3,14 @@ package io.operatorlib.internal.pods;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.internal.engine.fields.LiveOrder;
+import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.fields.SpecComparison;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -16,11 +19,14 @@ import java.util.function.BiFunction;
  *
  * @param written the hash for the annotation: of the spec in the order in which it is stored
  * @param planned of the spec in the order of the plan
- * @param normal the same for all orders with the same meaning
+ * @param normal the same for all orders with the same meaning, and for a Job in all shards
  * @param ofSpec false if the input is a text that the reconciler has chosen
  */
 public record Revision(String written, String planned, String normal, boolean ofSpec) {
     public static final String ANNOTATION = "operatorlib.io/revision";
+
+    /** On a Job that an admission webhook has changed: the hash of the spec that the operator has sent. */
+    public static final String SUBMITTED = "operatorlib.io/submitted-spec";
 
     /** The revision of a text. */
     public static Revision ofText(String input) {
@@ -33,9 +39,52 @@ public record Revision(String written, String planned, String normal, boolean of
         JsonObject json = Codec.SHARED.encodeObject(desired);
         JsonObject spec = Json.object(json, "spec");
         String planned = Remembered.hash(spec);
-        live.filter(stored -> !of(stored).equals(Optional.of(planned)))
-                .ifPresent(stored -> LiveOrder.keep(json, Codec.SHARED.encodeObject(stored)));
-        return new Revision(Remembered.hash(spec), planned, Remembered.hash(LiveOrder.normalize(spec)), true);
+        boolean isJob = desired instanceof V1Job;
+        Optional<JsonObject> other =
+                live.filter(stored -> !of(stored).equals(Optional.of(planned))).map(Codec.SHARED::encodeObject);
+        other.ifPresent(stored -> LiveOrder.keep(json, stored));
+        String written = other.isEmpty() ? planned : Remembered.hash(spec);
+        if (isJob && other.isPresent()) {
+            // a Job that differs only in the claim of a shard has the same input
+            String claimed = Remembered.hash(withClaimOf(Json.object(other.get(), "spec"), spec.deepCopy()));
+            written = live.flatMap(Revision::of).filter(claimed::equals).orElse(written);
+        }
+        JsonObject normal = LiveOrder.normalize(spec);
+        return new Revision(
+                written, planned, Remembered.hash(isJob ? withClaimOf(new JsonObject(), normal) : normal), true);
+    }
+
+    /** Replaces a shard's label and annotations in the pod template of a spec. A reconciler may pass them on from its resource. */
+    private static JsonObject withClaimOf(JsonObject source, JsonObject spec) {
+        JsonObject meta = Json.object(spec, "template", "metadata");
+        for (String map : List.of("labels", "annotations")) {
+            JsonObject entries = Json.object(meta, map);
+            if (entries.keySet().removeIf(OwnAnnotations::isClaimOfShard) && entries.isEmpty()) {
+                meta.remove(map); // as the codec leaves out an empty map
+            }
+            Json.object(source, "template", "metadata", map).asMap().forEach((key, value) -> {
+                if (OwnAnnotations.isClaimOfShard(key)) {
+                    entries.add(key, value);
+                    meta.add(map, entries);
+                }
+            });
+        }
+        return spec;
+    }
+
+    /** The hash for {@link #SUBMITTED}. A rollout sets the TTL later, so that is left out. */
+    public static String hashSubmitted(KubernetesObject job) {
+        JsonObject spec = LiveOrder.normalize(Json.object(Codec.SHARED.encodeObject(job), "spec"));
+        spec.remove("ttlSecondsAfterFinished");
+        return Remembered.hash(spec);
+    }
+
+    /** Tells whether a Job was created with the desired spec, whatever an admission webhook has made of it. */
+    static boolean wasCreatedFrom(KubernetesObject live, KubernetesObject desired) {
+        return Optional.ofNullable(live.getMetadata().getAnnotations())
+                .map(all -> all.get(SUBMITTED))
+                .map(hash -> hash.equals(hashSubmitted(desired)))
+                .orElseGet(() -> hasSpec(live, desired));
     }
 
     /** The annotation of a workload. */
@@ -53,7 +102,7 @@ public record Revision(String written, String planned, String normal, boolean of
         return of(live).map(this::is).orElseGet(() -> hasSpec(live, desired));
     }
 
-    static boolean hasSpec(KubernetesObject live, KubernetesObject desired) {
+    private static boolean hasSpec(KubernetesObject live, KubernetesObject desired) {
         return compare(desired, live, SpecComparison::matches);
     }
 

@@ -68,15 +68,18 @@ class StoredRecordsTest {
         var read = RememberedValues.of(
                 withCopy("{\"namespace\":\"shop\",\"name\":\"a\",\"origin\":\"first\",\"values\":{\"k\":\"v\"}}"));
 
-        assertThat(read).isEqualTo(new RememberedValues(new TreeMap<>(Map.of("k", "v")), "first", APP));
+        assertThat(read).isEqualTo(new RememberedValues(new TreeMap<>(Map.of("k", "v")), "first", APP, ""));
     }
 
     @Test
     void valuesAreReadFromEitherPlaceWhenTheOtherIsDamaged() {
         var random = new Random(1);
         for (int i = 0; i < 500; i++) {
-            var values =
-                    new RememberedValues(new TreeMap<>(Map.of("x", text(random), "y", text(random))), "first", APP);
+            var values = new RememberedValues(
+                    new TreeMap<>(Map.of("x", text(random), "y", text(random))),
+                    "first",
+                    APP,
+                    i % 2 == 0 ? "" : "uid-" + i);
             JsonObject copied = withCopy(values.toCopy());
             JsonObject annotated = withCopy("{" + text(random));
             values.toAnnotations(copied).forEach(Json.object(annotated, "metadata", "annotations")::addProperty);

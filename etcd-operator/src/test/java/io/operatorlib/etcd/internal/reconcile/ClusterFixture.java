@@ -44,7 +44,7 @@ import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
 import io.operatorlib.etcd.internal.takeback.TakeBack;
-import io.operatorlib.internal.engine.attempt.DryRunCreation;
+import io.operatorlib.internal.engine.markers.DryRunCreation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

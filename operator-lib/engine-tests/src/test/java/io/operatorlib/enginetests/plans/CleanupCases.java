@@ -369,13 +369,29 @@ interface CleanupCases {
         var dropped = deleteWith(
                 ControllerOptions.of(APP),
                 seen -> nothing()
-                        .when(false, nothing().apply(backup(seen)))
+                        .when(false, nothing().run(new DropUser()))
                         .remember("migrated", "yes")
                         .when(seen.deleting(), nothing().run(new DropUser()).release(FINALIZER)));
 
         shop().await("the cleanup", () -> dropped.get() > 0);
 
         assertThat(shop().said("a", "Remembered")).doesNotContain("migrated");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void anActionWaitsForALastBackupThatHasNotStarted(boolean returnsEarly) {
+        var dropped = deleteWith(
+                ControllerOptions.of(APP),
+                seen -> returnsEarly && !seen.deleting()
+                        ? nothing()
+                        : nothing()
+                                .when(false, nothing().apply(backup(seen)))
+                                .when(seen.deleting(), nothing().run(new DropUser()).release(FINALIZER)));
+
+        shop().awaitOutcome("False Waiting");
+
+        assertThat(dropped).hasValue(0);
     }
 
     @Test

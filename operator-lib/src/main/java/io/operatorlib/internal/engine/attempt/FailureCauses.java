@@ -59,6 +59,7 @@ public final class FailureCauses {
             case StepRefusedException.DELETING,
                     StepRefusedException.WAITING,
                     StepRefusedException.IN_DOUBT,
+                    StepRefusedException.RECREATED,
                     StepRefusedException.MOVED -> Cause.OTHER;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;

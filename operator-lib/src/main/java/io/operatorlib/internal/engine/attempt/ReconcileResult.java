@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param end how the attempt ended
  * @param observed the metadata of the resource as it was observed; empty where it was not observed
- * @param planned the steps of the plan, as text
+ * @param planned the steps of the plan with their states, as text
  * @param effects the steps that changed something, as text
  */
 public record ReconcileResult(End end, Optional<Meta> observed, List<String> planned, List<String> effects) {

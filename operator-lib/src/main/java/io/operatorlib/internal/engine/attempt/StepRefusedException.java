@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.attempt;
 
+import java.util.List;
 import java.util.Set;
 
 /** Thrown if the library itself refuses a step, because carrying it out would do damage. */
@@ -41,6 +42,9 @@ public final class StepRefusedException extends RuntimeException {
     /** The resource was restored or copied from another namespace, and nothing tells which. */
     public static final String MOVED = "NamespaceChanged";
 
+    /** The resource has the remembered values of an earlier one with its name, and nothing tells whether it also has that one's data. */
+    public static final String RECREATED = "Recreated";
+
     /** The step would give a new child to a resource that is being deleted. */
     public static final String DELETING = "Deleting";
 
@@ -52,6 +56,24 @@ public final class StepRefusedException extends RuntimeException {
     public StepRefusedException(String reason, String message) {
         super(message);
         this.reason = reason;
+    }
+
+    /**
+     * Refuses a step that cannot be taken back if the observation may lack objects.
+     *
+     * @param result what follows from the refusal, such as "the finalizer stays"
+     * @param unknown why objects may be missing
+     */
+    public static void checkObserved(String result, List<String> unknown) {
+        if (!unknown.isEmpty()) {
+            throw new StepRefusedException(INCOMPLETE, result + ", because " + unknown.get(0));
+        }
+    }
+
+    /** Tells whether an exception only delays its step, so that the step waits and has not failed. */
+    public static boolean onlyDelays(Exception why) {
+        return why instanceof KindNotServedException
+                || (why instanceof StepRefusedException refused && refused.heldBack());
     }
 
     /** Tells whether the step is only delayed, so that later steps which add objects need not wait for it. */

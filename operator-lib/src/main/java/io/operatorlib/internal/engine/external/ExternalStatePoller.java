@@ -15,8 +15,8 @@ import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
-import io.operatorlib.internal.engine.plan.PlanExecutor;
-import io.operatorlib.internal.engine.plan.PlanExecutor.PlannedAction;
+import io.operatorlib.internal.engine.plan.ActionListener;
+import io.operatorlib.internal.engine.plan.PlannedAction;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
@@ -37,7 +37,7 @@ import org.slf4j.Logger;
  * Polls the state of external systems in the background, each poll in its own thread.
  * {@link ExternalStateTable} decides when.
  */
-public final class ExternalStatePoller<S, T> implements PlanExecutor.ActionListener {
+public final class ExternalStatePoller<S, T> implements ActionListener {
     private static final Logger LOG = Loggers.get(ExternalStatePoller.class);
 
     /** The least time between two polls of a source, so that it has time for other clients. */

@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.external;
 
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.plan.PlanExecutor.PlannedAction;
+import io.operatorlib.internal.engine.plan.PlannedAction;
 import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.HashMap;

@@ -27,8 +27,15 @@ public final class OwnAnnotations {
                         && (!Remembered.isReconcilersAnnotation(name)
                                 || FormerBehavior.REMEMBERED_VALUES_ARE_HIDDEN.isSelected()))
                 || name.equals(RememberedValues.RESTORED_INTO)
+                || name.equals(RememberedValues.KEEP)
+                || name.equals(RememberedValues.DISCARD)
                 || name.startsWith(CLEANUP_PREFIX)
                 || name.startsWith(ChildRecord.PREFIX);
+    }
+
+    /** Tells whether a label or an annotation says which shard holds a resource. */
+    public static boolean isClaimOfShard(String name) {
+        return name.endsWith(".operatorlib.io/held-by") || name.endsWith(".operatorlib.io/released-by");
     }
 
     /** Tells whether the reconciler of a resource sees an annotation that must not be copied. */

@@ -60,7 +60,8 @@ public final class Explanations {
             WorkQueue.Place place,
             Outcome outcome,
             Map<String, ExternalState<?>> externalState,
-            boolean ownWritesSeen) {}
+            boolean ownWritesSeen,
+            List<String> remembered) {}
 
     public synchronized void reconciled(ResourceKey key, Reconciled reconcile) {
         End end = reconcile.result().end();
@@ -95,6 +96,9 @@ public final class Explanations {
         line(text, "because", list(last.reasons()));
         line(text, "observed", last.seen());
         now.externalState().forEach((name, state) -> line(text, "external state", name + " " + describe(state)));
+        if (!now.remembered().isEmpty()) {
+            line(text, "remembered", list(now.remembered()));
+        }
         line(text, "planned", list(last.planned()));
         line(text, "written", list(last.effects()));
         written.filter(before -> last.effects().isEmpty())
@@ -127,6 +131,9 @@ public final class Explanations {
             String since =
                     outcome instanceof Outcome.Failed last ? "; " + last.times() + " times since " + last.since() : "";
             return "failed at " + why.step() + ": " + why.reason() + ": " + why.message() + since;
+        }
+        if (end instanceof End.Done && outcome instanceof Outcome.Failed waiting) {
+            return "waiting since " + waiting.since() + " at " + waiting.step();
         }
         return end instanceof End.Stale stale
                 ? "out of date: " + stale.reason()

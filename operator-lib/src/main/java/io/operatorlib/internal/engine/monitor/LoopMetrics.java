@@ -182,13 +182,13 @@ public final class LoopMetrics implements QueueMetrics {
         if (failure.step().equals(Failure.PLAN) && !failure.reason().equals(Failure.DEADLINE)) {
             panics.increment();
         }
-        synchronized (this) {
-            if (reasons.size() < MOST_REASONS && reasons.add(failure.reason())) {
-                gauge(
-                        "operatorlib.resources.failing",
-                        controller.and("reason", failure.reason()),
-                        () -> outcomes.failing(failure.reason()));
-            }
+        exposeFailing(failure.reason(), outcomes);
+    }
+
+    /** Adds the gauge of the resources whose condition {@code Reconciled} has this reason, unless it exists. */
+    public synchronized void exposeFailing(String reason, LastOutcomes outcomes) {
+        if (reasons.size() < MOST_REASONS && reasons.add(reason)) {
+            gauge("operatorlib.resources.failing", controller.and("reason", reason), () -> outcomes.failing(reason));
         }
     }
 

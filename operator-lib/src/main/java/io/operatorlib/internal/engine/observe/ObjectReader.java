@@ -37,7 +37,7 @@ record ObjectReader(Codec codec) {
     }
 
     private static JsonObject withRememberedValues(JsonObject resource) {
-        if (!RememberedValues.isBehindCopy(resource)) {
+        if (!RememberedValues.hasOutdatedAnnotations(resource)) {
             return resource;
         }
         JsonObject patch = Json.with(

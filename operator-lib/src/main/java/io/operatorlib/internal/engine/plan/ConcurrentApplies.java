@@ -1,15 +1,13 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.Plan;
 import io.operatorlib.Step;
-import io.operatorlib.internal.engine.attempt.ApplyGroup;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
-import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.engine.markers.ApplyGroup;
+import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +33,6 @@ final class ConcurrentApplies {
     private final ReconcileAttempt attempt;
     private final StepTargets targets;
     private final Scheduler scheduler;
-    private final IdentityHashMap<Step, List<Step.Apply>> byFirst = new IdentityHashMap<>(2);
     private final Queue<Apply> sent = new ArrayDeque<>();
 
     ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, Scheduler scheduler) {
@@ -44,45 +41,13 @@ final class ConcurrentApplies {
         this.scheduler = scheduler;
     }
 
-    /** Takes the declarations of the groups out of a plan, so that only real steps are left. */
-    <T> Plan<T> takeGroups(Plan<T> plan) {
-        return new Plan<>(
-                plan.status(),
-                takeGroups(plan.steps()),
-                plan.conditions(),
-                plan.events(),
-                plan.finalizers(),
-                plan.requeueAfter());
-    }
-
-    List<Step> takeGroups(List<Step> steps) {
-        var rest = new ArrayList<Step>();
-        for (Step step : steps) {
-            Optional<ApplyGroup> group = ApplyGroup.of(step);
-            if (group.isPresent()) {
-                byFirst.put(group.get().applies().get(0), group.get().applies());
-            } else if (step instanceof Step.Independent part) {
-                rest.add(new Step.Independent(takeGroups(part.steps())));
-            } else {
-                rest.add(step instanceof Step.Waiting part ? new Step.Waiting(takeGroups(part.steps())) : step);
-            }
-        }
-        return rest;
-    }
-
     /**
-     * Sends the group with which the rest of a sequence begins, if there is one.
+     * Sends a group.
      *
      * @return the names of the steps that have changed something
      */
-    List<String> sendNext(List<Step> rest, Function<Step.Apply, Optional<BooleanSupplier>> prepare)
+    List<String> send(List<Step.Apply> group, Function<Step.Apply, Optional<BooleanSupplier>> prepare)
             throws InterruptedException {
-        List<Step.Apply> group = byFirst.get(rest.get(0));
-        if (group == null
-                || !sent.isEmpty()
-                || !rest.subList(0, Math.min(group.size(), rest.size())).equals(group)) {
-            return List.of();
-        }
         attempt.begin(group.stream().map(targets::describe).collect(Collectors.joining(", ")));
         attempt.checkMayWrite();
         var work = new ArrayList<Runnable>();

@@ -1,108 +1,87 @@
 package io.operatorlib.internal.engine.plan;
 
-import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Meta;
-import io.operatorlib.Plan;
 import io.operatorlib.internal.engine.attempt.Failure;
-import io.operatorlib.internal.engine.attempt.FinalizerRelease;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.write.StepTargets;
+import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.log.Loggers;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 
 /** Stores and removes the finalizers that a controller declares. Those of others are never changed. */
-final class Finalizers {
-    private static final Logger LOG = Loggers.get(Finalizers.class);
-
-    private final Controller<?, ?> controller;
+public final class Finalizers<S, T> {
+    private final Controller<S, T> controller;
+    private final List<DeclaredCleanup<S, T>> cleanups;
     private final Writer writer;
-    private final boolean explicit;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
-    /** @param explicit whether only {@link Plan#release} removes a finalizer */
-    Finalizers(Controller<?, ?> controller, Writer writer, boolean explicit) {
+    Finalizers(Controller<S, T> controller, List<DeclaredCleanup<S, T>> cleanups, Writer writer) {
         this.controller = controller;
+        this.cleanups = cleanups;
         this.writer = writer;
-        this.explicit = explicit;
     }
 
-    /** Stores those that the plan needs, and tells whether one was missing. */
-    boolean add(ReconcileAttempt attempt, Meta resource, Plan<?> plan) {
-        for (String name : Iterables.concat(plan.finalizers(), releasedBy(plan))) {
-            if (!controller.finalizers().contains(name)) {
-                throw new IllegalArgumentException("the controller of " + controller.kind()
-                        + " does not declare the finalizer " + name + ": add .finalizer(...)");
+    boolean haveCleanups() {
+        return !cleanups.isEmpty();
+    }
+
+    /** The first cleanup for which the deletion of a resource waits. */
+    Optional<DeclaredCleanup<S, T>> findDue(Meta resource) {
+        return cleanups.stream()
+                .filter(cleanup -> resource.deleting() && resource.finalizers().contains(cleanup.finalizer()))
+                .findFirst();
+    }
+
+    /**
+     * Gives a live resource the finalizers of the cleanups that it needs, and tells whether that took a write.
+     *
+     * @param planned further ones, of a controller that declares no cleanup
+     */
+    public boolean store(ReconcileAttempt attempt, Snapshot<S, T> from, List<String> planned) {
+        if (from.meta().deleting()) {
+            return false;
+        }
+        var all = new LinkedHashSet<>(from.meta().finalizers());
+        boolean changes = all.addAll(planned);
+        for (DeclaredCleanup<S, T> cleanup : cleanups) {
+            if (cleanup.needed().test(from.seen().resource())) {
+                changes |= all.add(cleanup.finalizer());
+            } else if (!planned.contains(cleanup.finalizer())) {
+                changes |= all.remove(cleanup.finalizer());
             }
         }
-        if (resource.deleting() || resource.finalizers().containsAll(plan.finalizers())) {
-            return false;
+        if (changes) {
+            write(attempt, from.meta(), all);
         }
-        var all = new LinkedHashSet<>(resource.finalizers());
-        all.addAll(plan.finalizers());
-        write(attempt, resource, all);
-        return true;
+        return changes;
     }
 
-    /** Those that are to be removed once the plan is done. */
-    List<String> ending(Meta resource, Plan<?> plan) {
-        return held(resource)
-                .filter(name -> releasedBy(plan).contains(name)
-                        || (!explicit && !plan.finalizers().contains(name)))
-                .toList();
-    }
-
-    /** Tells whether the deletion of a resource still waits for this controller after the plan. */
-    boolean areKept(Meta resource, Plan<?> plan) {
-        return held(resource).findAny().isPresent() && ending(resource, plan).isEmpty();
-    }
-
-    /** Removes those that the plan ends, and tells whether there was one. */
-    boolean remove(ReconcileAttempt attempt, Meta resource, Plan<?> plan, StepLedger ledger) {
-        List<String> ending = ending(resource, plan);
-        if (ending.isEmpty()) {
-            held(resource)
-                    .filter(name -> !plan.finalizers().contains(name))
-                    .findFirst()
-                    .ifPresent(name -> {
-                        ledger.checkRelease();
-                        throw new StepRefusedException(
-                                StepRefusedException.WAITING,
-                                "the finalizer " + name + " stays until a plan releases it");
-                    });
-            return false;
-        }
-        ledger.checkRelease();
-        if (!explicit && !warned.getAndSet(true)) {
-            LOG.warn(
-                    "any plan without a finalizer removes it, also an early return: use Plan.release with"
-                            + " ControllerOptions.explicitRemoval kind={}",
-                    controller.kind());
-        }
+    /** Removes finalizers, and tells whether the resource had one of them. */
+    boolean remove(ReconcileAttempt attempt, Meta resource, List<String> released) {
         var kept = new LinkedHashSet<>(resource.finalizers());
-        ending.forEach(kept::remove);
-        write(attempt, resource, kept);
-        return true;
+        boolean changes = kept.removeAll(released);
+        if (changes) {
+            write(attempt, resource, kept);
+        }
+        return changes;
     }
 
-    /** Tells whether a waiting part of a live resource's plan may be a cleanup, although it has no release. */
-    boolean mayHideCleanup(Plan<?> plan) {
-        return !releasedBy(plan).isEmpty()
-                || (!explicit && !plan.finalizers().isEmpty() && !Cleanup.hasRelease(plan.steps()));
+    /** The end of the message of a cleanup that waits; empty for a live resource. */
+    String describeWayOut(Meta resource) {
+        return findDue(resource)
+                .map(cleanup -> ". To delete the resource without the rest of its cleanup, remove the finalizer "
+                        + cleanup.finalizer())
+                .orElse("");
     }
 
     /** The failure of a step, with the way out if it blocks a deletion and no retry can help. */
@@ -124,16 +103,10 @@ final class Finalizers {
     }
 
     /** The controller's finalizers for which a deletion waits. */
-    Stream<String> held(Meta resource) {
+    public Stream<String> held(Meta resource) {
         return resource.deleting()
                 ? resource.finalizers().stream().filter(controller.finalizers()::contains)
                 : Stream.empty();
-    }
-
-    private static List<String> releasedBy(Plan<?> plan) {
-        return StepTargets.active(plan.steps())
-                .flatMap(step -> FinalizerRelease.of(step).stream())
-                .toList();
     }
 
     private void write(ReconcileAttempt attempt, Meta resource, Set<String> finalizers) {

@@ -7,6 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
+import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
@@ -15,14 +16,14 @@ import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.engine.objects.ObjectWriter;
+import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.secrets.ProtectedKeys;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.engine.write.Owners;
-import io.operatorlib.internal.engine.write.ProtectedKeys;
 import io.operatorlib.internal.engine.write.Siblings;
 import io.operatorlib.internal.engine.write.Siblings.Verdict;
-import io.operatorlib.internal.engine.write.StepRunner;
-import io.operatorlib.internal.engine.write.StepTargets;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -43,7 +44,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,26 +53,26 @@ import org.slf4j.Logger;
  * Deletes the children that a plan no longer contains.
  *
  * <p><b>Flow.</b> Find the children: by their owner reference, after a restore by their {@link ChildRecord}, and where no watch shows
- * them by a remembered value → decide whose each one is → ask the {@link StepLedger} → delete. A restored child is adopted instead,
+ * them by a remembered value → decide whose each one is → ask the {@link PruneRule} → delete. A restored child is adopted instead,
  * and nothing is deleted by a plan that was made without an adopted child.
  *
  * <p><b>Guarantees.</b> Only an object that this controller has applied, and that has no owner but the resource, is deleted, and
  * only in the version that showed both. A child in doubt stays, and fails the step. Nothing is pruned while the resource is being
  * deleted: its children may be meant to stay as orphans.
  */
-final class Pruner {
+public final class Pruner {
     /** Kinds of the core group whose deletion destroys data. */
     private static final Set<String> ONLY_IF_NAMED = Set.of("PersistentVolumeClaim", "PersistentVolume", "Namespace");
 
     /** Nothing signals another controller's plan. It usually comes within milliseconds. */
-    private static final Duration SIBLING_WAIT = Duration.ofSeconds(3);
+    static final Duration SIBLING_WAIT = Duration.ofSeconds(3);
 
     private static final String UNWATCHED = "child";
     private static final Logger LOG = Loggers.get(Pruner.class);
 
     private final Controller<?, ?> controller;
     private final KindRef primary;
-    private final StepRunner<?, ?> runner;
+    private final ObjectWriter objects;
     private final Caches caches;
     private final Writer writer;
     private final Siblings siblings;
@@ -87,25 +87,32 @@ final class Pruner {
     }
 
     /** @param explicit whether custom resources are pruned only if the step names their kind */
-    Pruner(Controller<?, ?> controller, StepRunner<?, ?> runner, Caches caches, Writer writer, boolean explicit) {
+    Pruner(Controller<?, ?> controller, ObjectWriter objects, boolean explicit) {
         this.controller = controller;
         this.primary = KindRef.of(controller.kind());
-        this.runner = runner;
-        this.caches = caches;
-        this.writer = writer;
+        this.objects = objects;
+        this.caches = objects.caches();
+        this.writer = objects.writer();
         this.siblings = writer.managers().siblings(primary);
         this.explicit = explicit;
     }
 
-    /** Tells the other controllers of the kind which objects a plan names. */
-    void announce(List<Step> plan, Meta resource) {
+    /** Tells the other controllers and resources of the kind which objects a plan names. */
+    void announce(Plan<?> whole, PlanTree tree, Meta resource) {
+        List<Step> plan = tree.steps();
+        // a reconciler returns an empty plan while it waits for its input, and that gives up nothing
+        if (whole.status() != null || !plan.isEmpty()) {
+            writer.managers()
+                    .ownerless(primary)
+                    .planned(writer.applier(), resource, objects.targets().findOwnerless(plan, resource));
+        }
         if (!siblings.isAlone()) {
             siblings.planned(
                     writer.applier(),
                     resource,
-                    runner.targets().namedBy(plan, resource).collect(Collectors.toSet()),
-                    runner.targets().wantedBy(plan, resource).collect(Collectors.toSet()),
-                    prunedBy(StepTargets.active(plan)),
+                    objects.targets().namedBy(plan, resource).collect(Collectors.toSet()),
+                    objects.targets().wantedBy(plan, resource).collect(Collectors.toSet()),
+                    prunedBy(tree.findActive(Node.Prune.class)),
                     child -> caches.holding(child.kind()).stream()
                             .anyMatch(cache -> cache.get(child.key()).isPresent()));
         }
@@ -113,30 +120,32 @@ final class Pruner {
 
     void forget(ResourceKey resource) {
         siblings.forget(writer.applier(), resource);
+        writer.managers().ownerless(primary).forget(writer.applier(), resource);
     }
 
     /** The kinds that some of these steps prune. */
-    Set<KindRef> prunedBy(Stream<Step> steps) {
-        return steps.flatMap(step -> step instanceof Step.Prune prune ? selectors(prune) : Stream.empty())
+    Set<KindRef> prunedBy(List<Node.Prune> steps) {
+        return steps.stream()
+                .flatMap(prune -> selectors(prune.step()))
                 .map(WatchSelector::kind)
                 .collect(Collectors.toSet());
     }
 
     /** Remembers a child that is about to be applied if no watch would show it, so that it can be pruned later. */
     void track(ReconcileAttempt attempt, KubernetesObject object, Set<KindRef> pruned, Snapshot<?, ?> from) {
-        Optional<KindRef> kind = runner.targets().kind(object).filter(pruned::contains);
+        Optional<KindRef> kind = objects.targets().kind(object).filter(pruned::contains);
         if (kind.isEmpty() || from.meta().deleting()) {
             return;
         }
         ResourceKey key = StepTargets.key(object, kind.get(), from.meta());
         Supplier<JsonObject> json =
-                Suppliers.memoize(() -> runner.desired(object, from).json());
+                Suppliers.memoize(() -> objects.desired(object, from).json());
         boolean watched = owned().anyMatch(selector -> selector.kind().equals(kind.get())
                 && caches.of(selector).covers(key)
                 && ((selector.labels().isEmpty() && selector.fields().isEmpty()) || selector.matches(json.get())));
         if (!watched && Owners.include(json.get(), from.meta().uid())) {
             String entry = entry(kind.get(), key, from);
-            runner.memory().remember(attempt, keyOf(entry, key), entry, from);
+            objects.memory().remember(attempt, keyOf(entry, key), entry, from);
         }
     }
 
@@ -146,13 +155,13 @@ final class Pruner {
         return kind.kind() + "." + kind.group() + "/" + namespace + "/" + key.name();
     }
 
-    private static String keyOf(String entry, ResourceKey child) {
+    static String keyOf(String entry, ResourceKey child) {
         return Remembered.hashed(UNWATCHED + "." + child.name().replaceAll("[^-\\w.]", "-"), entry);
     }
 
     private List<ResourceKey> tracked(ReconcileAttempt attempt, KindRef kind, Snapshot<?, ?> from) {
         var keys = new ArrayList<ResourceKey>();
-        runner.memory().read(attempt, from).values().forEach((name, entry) -> {
+        objects.memory().read(attempt, from).values().forEach((name, entry) -> {
             String[] parts = entry.split("/", -1);
             if (parts.length == 3) {
                 var key = new ResourceKey(parts[1].isEmpty() ? from.key().namespace() : parts[1], parts[2]);
@@ -165,55 +174,84 @@ final class Pruner {
     }
 
     /** Tells whether a child of the resource has lost its owner reference, as in a restore. */
-    boolean hasStrays(ResourceKey resource) {
+    public boolean hasStrays(ResourceKey resource) {
         return owned().anyMatch(selector ->
                 !caches.of(selector).straysOf(primary, resource).isEmpty());
     }
 
-    /**
-     * Prunes, and tells whether anything was deleted.
-     *
-     * @param report receives why a child stays, if no later step has to wait for that
-     */
-    boolean prune(
+    /** The children of a kind that no step names. */
+    public List<JsonObject> findUnplanned(ReconcileAttempt attempt, KindRef kind, List<Step> plan, Meta resource) {
+        var found = new ArrayList<JsonObject>();
+        Set<Child> passed = findNamed(plan, resource);
+        owned().filter(selector -> selector.kind().equals(kind))
+                .forEach(selector -> visit(
+                        attempt,
+                        selector,
+                        caches.of(selector).ownedBy(resource.key(), resource.uid()),
+                        passed,
+                        (target, child) -> child.ifPresent(found::add)));
+        return found;
+    }
+
+    private Set<Child> findNamed(List<Step> plan, Meta resource) {
+        var named = new HashSet<Child>();
+        objects.targets().namedBy(plan, resource).forEach(object -> {
+            named.add(new Child(object.kind(), object.key()));
+            named.add(new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
+        });
+        return named;
+    }
+
+    private void visit(
             ReconcileAttempt attempt,
-            Step.Prune step,
-            List<Step> plan,
-            Snapshot<?, ?> from,
-            StepLedger ledger,
-            Consumer<StepRefusedException> report) {
+            WatchSelector selector,
+            List<StoredObject> children,
+            Set<Child> passed,
+            BiConsumer<ObjectRef, Optional<JsonObject>> action) {
+        for (StoredObject child : children) {
+            var target = new ObjectRef(selector.kind(), child.key());
+            if (!child.deleting()
+                    && !attempt.hasWritten(target)
+                    && passed.add(new Child(selector.kind(), child.key()))) {
+                action.accept(
+                        target,
+                        selector.seenAs() == JsonObject.class
+                                ? caches.of(selector).withContent(child).map(StoredObject::json)
+                                : writer.find(target, child.uid()));
+            }
+        }
+    }
+
+    /** Prunes, and tells whether anything was deleted. */
+    boolean prune(ReconcileAttempt attempt, Step.Prune step, List<Step> plan, Snapshot<?, ?> from, PruneRule rule) {
         Meta resource = from.meta();
         if (resource.deleting()) {
             return false;
         }
-        var passed = new HashSet<Child>();
-        runner.targets().namedBy(plan, resource).forEach(object -> {
-            passed.add(new Child(object.kind(), object.key()));
-            passed.add(new Child(object.kind(), new ResourceKey("", object.key().name()))); // if it is cluster-scoped
-        });
-        var sweep = new Sweep(attempt, plan, from, ledger);
-        List<WatchSelector> selectors = checkedSelectors(step);
-        owned().filter(selector -> selector.kind().equals(RecordedJobs.JOBS))
-                .forEach(selector -> sweep.visit(
-                        selector,
-                        caches.of(selector).ownedBy(resource.key(), resource.uid()),
-                        new HashSet<>(passed),
-                        (target, job) -> job.filter(RecordedJobs::isUnfinished).ifPresent(sweep.unfinished::add)));
+        Set<Child> passed = findNamed(plan, resource);
+        var sweep = new Sweep(attempt, from, rule);
+        List<WatchSelector> selectors = checkedSelectors(step, rule);
         for (WatchSelector selector : selectors) {
-            sweep.visit(selector, caches.of(selector).straysOf(primary, resource.key()), passed, sweep::adopt);
+            visit(attempt, selector, caches.of(selector).straysOf(primary, resource.key()), passed, sweep::adopt);
         }
+        rule.begin();
         for (WatchSelector selector : selectors) {
             KindRef kind = selector.kind();
             for (ResourceKey key : tracked(attempt, kind, from)) {
                 if (passed.add(new Child(kind, key))
                         && sweep.remove(
                                 new ObjectRef(kind, key), writer.client().findIfServed(kind, key))) {
-                    runner.memory().remember(attempt, keyOf(entry(kind, key, from), key), null, from);
+                    objects.memory().remember(attempt, keyOf(entry(kind, key, from), key), null, from);
                 }
             }
-            sweep.visit(selector, caches.of(selector).ownedBy(resource.key(), resource.uid()), passed, sweep::remove);
+            visit(
+                    attempt,
+                    selector,
+                    caches.of(selector).ownedBy(resource.key(), resource.uid()),
+                    passed,
+                    sweep::remove);
         }
-        sweep.awaited.map(RecordedJobs::explain).ifPresent(report);
+        rule.end();
         return sweep.end();
     }
 
@@ -231,11 +269,8 @@ final class Pruner {
         return kind.group().isEmpty() ? ONLY_IF_NAMED.contains(kind.kind()) : explicit && isCustom(kind);
     }
 
-    static boolean isBinding(KindRef kind) {
-        return kind.group().equals("rbac.authorization.k8s.io") && kind.kind().endsWith("RoleBinding");
-    }
-
-    static boolean losesData(KindRef kind) {
+    /** Tells whether the deletion of an object of this kind may destroy data. */
+    public static boolean losesData(KindRef kind) {
         return isCustom(kind)
                 || ONLY_IF_NAMED.contains(kind.kind())
                 || kind.kind().equals("StatefulSet");
@@ -245,10 +280,9 @@ final class Pruner {
         return BuiltInKinds.known(kind).isEmpty();
     }
 
-    private List<WatchSelector> checkedSelectors(Step.Prune step) {
-        // the first child that has to wait ends the step, and bindings wait for less than the others
+    private List<WatchSelector> checkedSelectors(Step.Prune step, PruneRule rule) {
         List<WatchSelector> selectors = selectors(step)
-                .sorted(Comparator.comparing(each -> !isBinding(each.kind())))
+                .sorted(Comparator.comparing(each -> !rule.goesFirst(each.kind())))
                 .toList();
         ObjectKind<?> only = step.kind();
         if (only != null && selectors.isEmpty()) {
@@ -267,39 +301,16 @@ final class Pruner {
     /** One pass over the children that a plan does not name. */
     private final class Sweep {
         private final ReconcileAttempt attempt;
-        private final List<Step> plan;
         private final Snapshot<?, ?> from;
-        private final StepLedger ledger;
+        private final PruneRule rule;
         private final List<String> doubts = new ArrayList<>();
-        private final List<JsonObject> unfinished = new ArrayList<>();
-        private Optional<JsonObject> awaited = Optional.empty();
         private boolean deleted;
         private boolean adopted;
 
-        Sweep(ReconcileAttempt attempt, List<Step> plan, Snapshot<?, ?> from, StepLedger ledger) {
+        Sweep(ReconcileAttempt attempt, Snapshot<?, ?> from, PruneRule rule) {
             this.attempt = attempt;
-            this.plan = plan;
             this.from = from;
-            this.ledger = ledger;
-        }
-
-        void visit(
-                WatchSelector selector,
-                List<StoredObject> children,
-                Set<Child> passed,
-                BiConsumer<ObjectRef, Optional<JsonObject>> action) {
-            for (StoredObject child : children) {
-                var target = new ObjectRef(selector.kind(), child.key());
-                if (!child.deleting()
-                        && !attempt.hasWritten(target)
-                        && passed.add(new Child(selector.kind(), child.key()))) {
-                    action.accept(
-                            target,
-                            selector.seenAs() == JsonObject.class
-                                    ? caches.of(selector).withContent(child).map(StoredObject::json)
-                                    : writer.find(target, child.uid()));
-                }
-            }
+            this.rule = rule;
         }
 
         /** The reconciler has not seen a restored child, and may want to keep it. So it gets its owner back, and the next plan decides. */
@@ -312,7 +323,7 @@ final class Pruner {
                     Json.resourceVersion(live.get()),
                     "ownerReferences",
                     List.of(from.seen().ownerReference()));
-            runner.requireOwner(attempt, from, true);
+            objects.requireOwner(attempt, from, true);
             try {
                 writer.mergePatch(attempt, target, Codec.SHARED.encodePatch(Map.of("metadata", meta)));
             } catch (ApiException e) {
@@ -326,7 +337,7 @@ final class Pruner {
         }
 
         private boolean mayRemove(ObjectRef target, JsonObject live) {
-            return new ProtectedKeys(runner, writer)
+            return new ProtectedKeys(objects, writer)
                             .of(attempt, target, live, from)
                             .isEmpty()
                     && isOurs(target, live);
@@ -337,24 +348,10 @@ final class Pruner {
             if (live.isEmpty()) {
                 return true;
             }
-            if (!mayRemove(target, live.get())) {
+            if (!mayRemove(target, live.get()) || !rule.admit(target, live.get())) {
                 return false;
             }
-            Optional<JsonObject> user = Stream.concat(
-                            unfinished.stream(), live.filter(RecordedJobs::isUnfinished).stream())
-                    .filter(job -> RecordedJobs.needs(job, target))
-                    .findFirst();
-            if (user.isPresent()) {
-                awaited = user;
-                return false;
-            }
-            ledger.checkPrune(target);
-            attempt.checkChildrenSeen();
-            if (runner.secrets().areUnseen(attempt, plan, from)) {
-                attempt.postponePruning(); // the plan goes on, because a later value may record the generation
-                return false;
-            }
-            runner.deleteUnchanged(attempt, target, live.get(), DeletionPropagation.BACKGROUND);
+            objects.deleteUnchanged(attempt, target, live.get(), DeletionPropagation.BACKGROUND);
             deleted = true;
             return true;
         }
@@ -371,13 +368,13 @@ final class Pruner {
             }
             Verdict verdict = judge(target, child, records);
             if (verdict == Verdict.LATER) {
-                ledger.checkPrune(target);
+                rule.check(target);
                 attempt.repeatAfter(SIBLING_WAIT);
             } else if (verdict == Verdict.IN_DOUBT) {
                 doubts.add(target + " stays, because another controller may have applied it: delete it, or name it in a"
                         + " plan, for example with keep");
             } else if (verdict == Verdict.PRUNE && stray && !wasRestored(child)) {
-                runner.warnings()
+                objects.warnings()
                         .warnOnce(
                                 "a child is not pruned, because its owner reference was removed: delete it if it is not needed",
                                 target.toString());
@@ -406,7 +403,7 @@ final class Pruner {
             }
             return siblings.isAlone()
                     ? Verdict.PRUNE
-                    : siblings.judge(writer.applier(), from.meta(), target, ledger.allowsPrune(target.kind()));
+                    : siblings.judge(writer.applier(), from.meta(), target, rule.allows(target.kind()));
         }
 
         /** A user or the garbage collector removes an owner reference from the managed fields too. A restore does not. */
@@ -421,7 +418,8 @@ final class Pruner {
                 attempt.checkChildrenSeen();
             }
             if (from.key().namespace().isEmpty() && !from.gaps().namespaces().isEmpty()) {
-                ledger.checkAllChildrenVisible();
+                StepRefusedException.checkObserved(
+                        "any child that cannot be seen stays", from.gaps().all());
             }
             if (!doubts.isEmpty()) {
                 throw new StepRefusedException(

@@ -25,7 +25,7 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
      * @param kind with the scope at which it is served
      * @param resource the resource whose plan it is
      */
-    static DesiredObject of(KindRef kind, JsonObject json, Meta resource) {
+    public static DesiredObject of(KindRef kind, JsonObject json, Meta resource) {
         OwnAnnotations.removeCopies(json, resource);
         json.addProperty("apiVersion", kind.apiVersion());
         json.addProperty("kind", kind.kind());
@@ -44,12 +44,12 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     }
 
     /** The same object, which contains a value of the live one, and so must not reach a later version. */
-    DesiredObject onlyFor(JsonObject live) {
+    public DesiredObject onlyFor(JsonObject live) {
         return new DesiredObject(target, json, Json.resourceVersion(live));
     }
 
     /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
-    static void moveStringData(JsonObject secret) {
+    public static void moveStringData(JsonObject secret) {
         if (secret.remove("stringData") instanceof JsonObject texts && !texts.isEmpty()) {
             JsonObject data = Json.object(secret, "data");
             for (String key : texts.keySet()) {
@@ -61,7 +61,7 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     }
 
     /** The object with a field of its metadata that the server takes as a precondition. */
-    JsonObject requiring(String field, String value) {
+    public JsonObject requiring(String field, String value) {
         var guarded = new JsonObject();
         guarded.asMap().putAll(json.asMap());
         JsonObject meta = Json.with(Json.object(json, "metadata"), field, new JsonPrimitive(value));
@@ -73,11 +73,13 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     }
 
     /** Annotates the object if it is a child and the present step is cleanup, and tells whether that is so. */
-    boolean markCleanup(Snapshot<?, ?> from) {
+    public boolean markCleanup(Snapshot<?, ?> from) {
         boolean applies =
                 Owners.include(json, from.meta().uid()) && from.cleanup().getAsBoolean();
         if (applies) {
-            SecretDocument.put(json, "annotations", CLEANUP, from.meta().uid());
+            JsonObject annotations = Json.object(json, "metadata", "annotations");
+            annotations.addProperty(CLEANUP, from.meta().uid());
+            Json.object(json, "metadata").add("annotations", annotations);
         }
         return applies;
     }

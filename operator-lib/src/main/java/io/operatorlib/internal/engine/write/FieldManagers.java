@@ -58,6 +58,7 @@ public final class FieldManagers {
     private final List<String> current = new ArrayList<>();
     private final List<String> identities = new ArrayList<>();
     private final Map<KindRef, Siblings> siblings = new HashMap<>();
+    private final Map<KindRef, OwnerlessObjects> ownerless = new HashMap<>();
     private @Nullable Long waitingSince;
 
     /**
@@ -84,6 +85,7 @@ public final class FieldManagers {
                             ? this.operator
                             : unused(prefix + (names.get(i).isEmpty() ? name(kind) : identity)));
             siblings.computeIfAbsent(kind, any -> new Siblings()).add(current.get(i), controllers.get(i));
+            ownerless.computeIfAbsent(kind, any -> new OwnerlessObjects()).add(current.get(i));
             if (ambiguous && given.indexOf(identity) == i) {
                 LOG.warn(
                         "several controllers of one kind are known only by their order: name them with Controller.reconcile(name, reconciler) kind={}",
@@ -140,6 +142,10 @@ public final class FieldManagers {
         return Objects.requireNonNull(siblings.get(kind), "the kind of a controller");
     }
 
+    public OwnerlessObjects ownerless(KindRef kind) {
+        return Objects.requireNonNull(ownerless.get(kind), "the kind of a controller");
+    }
+
     /** Tells whether a controller of this kind may have applied an object. */
     public boolean hasApplied(KindRef kind, JsonObject object) {
         return applied(object).stream()
@@ -169,12 +175,12 @@ public final class FieldManagers {
     }
 
     /** A {@linkplain #former former} manager for the fields that were adopted in an API version. */
-    String retired(String apiVersion) {
+    public String retired(String apiVersion) {
         return prefix + Texts.shortened("adopted:" + apiVersion.substring(apiVersion.indexOf('/') + 1), LONGEST_KIND);
     }
 
     /** The kind of each controller. */
-    List<KindRef> kinds() {
+    public List<KindRef> kinds() {
         return kinds;
     }
 
@@ -189,12 +195,12 @@ public final class FieldManagers {
     }
 
     /** Tells whether a controller of this operator writes the status under this manager. */
-    boolean writesStatus(String manager) {
+    public boolean writesStatus(String manager) {
         return current.stream().anyMatch(applier -> ofStatus(applier).equals(manager));
     }
 
     /** The manager of creates and patches. */
-    String operator() {
+    public String operator() {
         return operator;
     }
 
@@ -204,7 +210,7 @@ public final class FieldManagers {
     }
 
     /** The former managers that still own fields of an object. */
-    List<String> former(JsonObject object) {
+    public List<String> former(JsonObject object) {
         return applied(object).stream()
                 .map(entry -> Json.text(entry, "manager"))
                 .filter(manager -> ours(manager) && !current.contains(manager))

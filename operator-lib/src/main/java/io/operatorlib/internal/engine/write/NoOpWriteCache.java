@@ -38,7 +38,7 @@ public final class NoOpWriteCache {
     private record Value(long sent, long result, long version) {}
 
     /** The part of an object that a request writes. */
-    enum Part {
+    public enum Part {
         /** All but the status, as applied. */
         APPLIED,
         /** All but the status, as patched. */
@@ -47,19 +47,19 @@ public final class NoOpWriteCache {
     }
 
     /** Remembers the result of a request. */
-    void remember(ObjectRef target, Part part, JsonObject sent, JsonObject result) {
+    public void remember(ObjectRef target, Part part, JsonObject sent, JsonObject result) {
         var value = value(part, sent, result);
         synchronized (this) {
             results.put(new Key(target, part), value);
         }
     }
 
-    synchronized void forget(Part part) {
+    public synchronized void forget(Part part) {
         results.keySet().removeIf(key -> key.part() == part);
     }
 
     /** Tells whether the object still equals the result of the same request. */
-    boolean test(ObjectRef target, Part part, JsonObject toSend, JsonObject live) {
+    public boolean test(ObjectRef target, Part part, JsonObject toSend, JsonObject live) {
         var key = new Key(target, part);
         synchronized (this) {
             if (!results.containsKey(key)) {

@@ -6,6 +6,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
+import io.operatorlib.internal.engine.fields.Adoption;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ChildRecord;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
  * another controller of this operator, or this controller must have applied it before, and none may claim to control it.
  * An object without an owner is adopted only if this
  * operator has applied it or the controller {@linkplain Adoption asks for it}, and no other resource still applies it.
- * One that stays without an owner belongs to the resource that its {@link ChildRecord} names, for as long as that exists. Others
+ * One that stays without an owner belongs to the resource that its {@link ChildRecord} names, for as long as that plans it. Others
  * may share it if they want the same content.
  */
 public final class Owners {
@@ -33,7 +34,7 @@ public final class Owners {
     private final Predicate<ResourceKey> exists;
 
     /** @param exists tells whether the resource with a key exists */
-    Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists) {
+    public Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists) {
         this.primary = primary;
         this.managers = managers;
         this.applier = applier;
@@ -51,7 +52,7 @@ public final class Owners {
     }
 
     /** Refuses an owner reference that the garbage collector cannot resolve. */
-    static void checkScope(ObjectRef target, JsonObject object, Meta resource) {
+    public static void checkScope(ObjectRef target, JsonObject object, Meta resource) {
         if (resource.namespace().isEmpty() || !include(object, resource.uid())) {
             return;
         }
@@ -69,28 +70,36 @@ public final class Owners {
     }
 
     /** Adds its {@link ChildRecord} to a desired object, unless it is the resource itself or has other owners. */
-    void record(DesiredObject desired, JsonObject live, Meta resource) {
+    public void record(DesiredObject desired, JsonObject live, Meta resource) {
         List<JsonObject> wanted = references(desired.json());
         boolean owned = wanted.size() == 1 && include(desired.json(), resource.uid());
         if (owned
                 || (wanted.isEmpty()
                         && references(live).isEmpty()
                         && !Json.uid(live).equals(resource.uid()))) {
-            otherResource(live, resource)
+            otherResource(desired, live, resource)
                     .orElseGet(() -> new ChildRecord(managers.identity(applier), resource.key(), owned))
                     .writeTo(desired.json());
         }
     }
 
     /** The record of another resource that still has an object without an owner. */
-    private Optional<ChildRecord> otherResource(JsonObject live, Meta resource) {
+    private Optional<ChildRecord> otherResource(DesiredObject desired, JsonObject live, Meta resource) {
         return !references(live).isEmpty()
                 ? Optional.empty()
                 : ChildRecord.of(live).stream()
                         .filter(record -> record.isOf(primary)
                                 && !record.resource().equals(resource.key())
+                                && !isGivenUp(desired, record)
                                 && exists.test(record.resource()))
                         .findFirst();
+    }
+
+    /** Only a shared object passes on. A former child stays with its resource, and no resource makes another one's object its child. */
+    private boolean isGivenUp(DesiredObject desired, ChildRecord record) {
+        return !record.owned()
+                && references(desired.json()).isEmpty()
+                && managers.ownerless(primary).hasDropped(record.resource(), desired.target());
     }
 
     /**
@@ -98,7 +107,7 @@ public final class Owners {
      *
      * @throws StepRefusedException if the live object belongs to somebody else
      */
-    void check(DesiredObject desired, JsonObject live, Meta resource) {
+    public void check(DesiredObject desired, JsonObject live, Meta resource) {
         if (Json.uid(live).equals(resource.uid())) {
             return;
         }
@@ -110,7 +119,7 @@ public final class Owners {
         }
         boolean shared =
                 references(desired.json()).isEmpty() && FormerBehavior.OWNERLESS_OBJECTS_ARE_SHARED.isSelected();
-        otherResource(live, resource).filter(other -> !shared).ifPresent(other -> {
+        otherResource(desired, live, resource).filter(other -> !shared).ifPresent(other -> {
             throw taken(desired.target(), "and belongs to " + primary.kind() + " " + other.resource());
         });
         if (include(desired.json(), resource.uid()) && !include(live, resource.uid())) {
@@ -139,7 +148,7 @@ public final class Owners {
         return claims || (applied.isEmpty() && managers.kinds().stream().noneMatch(kind -> isOf(owner, kind)));
     }
 
-    static boolean isOf(JsonObject owner, KindRef kind) {
+    public static boolean isOf(JsonObject owner, KindRef kind) {
         String apiVersion = Json.text(owner, "apiVersion");
         return Json.text(owner, "kind").equals(kind.kind())
                 && apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))).equals(kind.group());
@@ -163,7 +172,7 @@ public final class Owners {
     }
 
     /** The refusal of a create whose name is taken, if the object has a controlling owner other than the resource. */
-    static Optional<StepRefusedException> controlledByAnother(ObjectRef target, JsonObject live, Meta resource) {
+    public static Optional<StepRefusedException> controlledByAnother(ObjectRef target, JsonObject live, Meta resource) {
         return references(live).stream()
                 .filter(owner -> Json.flag(owner, "controller")
                         && !Json.text(owner, "uid").equals(resource.uid()))
@@ -172,7 +181,8 @@ public final class Owners {
     }
 
     /** The refusal of a create whose name an object without an owner has. Nothing tells whether that is a restored child. */
-    static Optional<StepRefusedException> explainOwnerless(DesiredObject desired, JsonObject live, String refusal) {
+    public static Optional<StepRefusedException> explainOwnerless(
+            DesiredObject desired, JsonObject live, String refusal) {
         List<JsonObject> wanted = references(desired.json());
         if (wanted.isEmpty() || !references(live).isEmpty() || Json.deleting(live)) {
             return Optional.empty();
@@ -189,7 +199,8 @@ public final class Owners {
         return taken(target, "and belongs to " + Json.text(owner, "kind") + " " + name + uid);
     }
 
-    private static StepRefusedException taken(ObjectRef target, String why) {
+    /** The refusal of an object that is not the resource's. */
+    public static StepRefusedException taken(ObjectRef target, String why) {
         return new StepRefusedException(
                 StepRefusedException.NOT_OWNED,
                 target + " exists already " + why + ": choose another name, or delete the object");

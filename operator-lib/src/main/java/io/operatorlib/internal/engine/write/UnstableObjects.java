@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Limits.</b> One small entry for each object that a resource has updated since the last such change, and
  * the last Job of each name.
  */
-final class UnstableObjects {
+public final class UnstableObjects {
     /**
      * The first delay is as long as a few reconciles with their writes. At the longest one, a thousand such resources
      * cause two writes a second.
@@ -150,7 +150,7 @@ final class UnstableObjects {
     }
 
     /** Throws {@link StepRefusedException} unless a Job may be created now. */
-    synchronized void checkRun(ResourceKey resource, DesiredObject job, long now) {
+    public synchronized void checkRun(ResourceKey resource, DesiredObject job, long now) {
         Runs runs = jobs.getOrDefault(resource, Map.of()).get(job.target());
         if (runs != null
                 && !sameInput(runs.last(), job.json())
@@ -164,7 +164,7 @@ final class UnstableObjects {
     }
 
     /** Records the creation of a Job. */
-    synchronized void ran(ResourceKey resource, DesiredObject job, long now) {
+    public synchronized void ran(ResourceKey resource, DesiredObject job, long now) {
         Map<ObjectRef, Runs> own = jobs.computeIfAbsent(resource, any -> new HashMap<>());
         own.values().removeIf(runs -> now - runs.at() > 2 * DELAY.cap().toNanos());
         Runs before = own.get(job.target());
@@ -204,7 +204,7 @@ final class UnstableObjects {
     }
 
     /** Records that a plan has the same object as the one before. */
-    synchronized void unchanged(ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part) {
+    public synchronized void unchanged(ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part) {
         Series series = resources.getOrDefault(resource, Map.of()).get(new Write(target, part));
         if (series != null) {
             series.writes = 0;

@@ -61,7 +61,7 @@ public final class Writer {
         return client;
     }
 
-    NoOpWriteCache noOpWrites() {
+    public NoOpWriteCache noOpWrites() {
         return noOpWrites;
     }
 
@@ -71,7 +71,7 @@ public final class Writer {
     }
 
     /** The field managers of the programs that the controller replaces. */
-    Set<String> replaced() {
+    public Set<String> replaced() {
         return managers.adoption(applier).managers();
     }
 
@@ -84,7 +84,7 @@ public final class Writer {
      *
      * @param live the stored object; empty if there is none
      */
-    void complete(
+    public void complete(
             ReconcileAttempt attempt,
             KubernetesObject object,
             ObjectRef target,
@@ -96,7 +96,7 @@ public final class Writer {
         });
     }
 
-    JsonObject create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+    public JsonObject create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
         return send(
                 attempt, target, () -> client.create(target.kind(), target.key().namespace(), object, manager));
     }
@@ -105,7 +105,7 @@ public final class Writer {
      * Sends a creation as a dry run, and accepts the refusals that a predecessor causes. The API server checks the quota, and
      * then the name, only after validation and all other admission.
      */
-    void tryCreation(ObjectRef target, JsonObject object, boolean withinQuota) {
+    public void tryCreation(ObjectRef target, JsonObject object, boolean withinQuota) {
         try {
             client.dryRun().create(target.kind(), target.key().namespace(), object, manager);
         } catch (ApiException e) {
@@ -116,16 +116,16 @@ public final class Writer {
     }
 
     /** Applies an object, and returns the result. */
-    JsonObject apply(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+    public JsonObject apply(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
         return send(attempt, target, () -> client.apply(target.kind(), target.key(), object, applier, true));
     }
 
-    UnstableObjects unstable() {
+    public UnstableObjects unstable() {
         return repeatedWrites.unstable();
     }
 
     /** Changes an existing object, unless it has been {@linkplain UnstableObjects written too often}. */
-    void paced(
+    public void paced(
             ReconcileAttempt attempt,
             ObjectRef target,
             NoOpWriteCache.Part part,
@@ -147,7 +147,7 @@ public final class Writer {
      *
      * @return whether that changed the object
      */
-    boolean takeOver(ReconcileAttempt attempt, ObjectRef target, JsonObject object, Meta resource) {
+    public boolean takeOver(ReconcileAttempt attempt, ObjectRef target, JsonObject object, Meta resource) {
         boolean changed = false;
         for (String former :
                 Iterables.concat(managers.former(object), managers.displaced(applier, resource, target, object))) {
@@ -172,7 +172,7 @@ public final class Writer {
      * @param entries made from an object that the API server has sent: a cached one lacks some
      * @throws StaleObservationException if the object has changed meanwhile
      */
-    JsonObject managedFields(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonArray entries) {
+    public JsonObject managedFields(ReconcileAttempt attempt, ObjectRef target, JsonObject read, JsonArray entries) {
         JsonObject meta = Json.with(new JsonObject(), "managedFields", entries);
         meta.addProperty("resourceVersion", Json.resourceVersion(read));
         try {
@@ -193,7 +193,7 @@ public final class Writer {
     }
 
     /** Patches an object under another field manager than the operator's. */
-    JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch, String otherManager) {
+    public JsonObject mergePatch(ReconcileAttempt attempt, ObjectRef target, JsonObject patch, String otherManager) {
         return send(attempt, target, () -> client.mergePatch(target.kind(), target.key(), patch, otherManager));
     }
 
@@ -202,7 +202,7 @@ public final class Writer {
      *
      * @param changed the fields that differ from the current status
      */
-    JsonObject status(
+    public JsonObject status(
             ReconcileAttempt attempt, ObjectRef target, JsonObject object, JsonObject status, List<String> changed) {
         repeatedWrites.statusChanges(attempt.key(), changed);
         var operations = new JsonArray();
@@ -222,7 +222,7 @@ public final class Writer {
     }
 
     /** The field manager under which the controller writes the status. */
-    String statusManager() {
+    public String statusManager() {
         return managers.ofStatus(applier);
     }
 
@@ -235,7 +235,7 @@ public final class Writer {
     }
 
     /** Deletes the object. If it does not exist any more, the delete has succeeded. */
-    void delete(ReconcileAttempt attempt, ObjectRef target, DeleteOptions options, String uid) {
+    public void delete(ReconcileAttempt attempt, ObjectRef target, DeleteOptions options, String uid) {
         unknownUnlessReplied(attempt, target, () -> client.delete(target.kind(), target.key(), options));
         attempt.wrote(target, Optional.empty());
         pendingWrites.deleted(attempt.key(), target, uid, scheduler.nanoTime());
@@ -250,7 +250,7 @@ public final class Writer {
     }
 
     /** Records that an object was found not to exist any more. */
-    void gone(ReconcileAttempt attempt, ObjectRef target, String uid) {
+    public void gone(ReconcileAttempt attempt, ObjectRef target, String uid) {
         pendingWrites.deleted(attempt.key(), target, uid, scheduler.nanoTime());
     }
 

@@ -1,6 +1,5 @@
 /**
- * Carries out a step: writes to the Kubernetes API, skips writes that would change nothing, and remembers each write
- * until the caches show it.
+ * Sends the writes of a controller under its field manager, paces those that repeat, and tracks each write until the caches show it.
  */
 @NullMarked
 package io.operatorlib.internal.engine.write;

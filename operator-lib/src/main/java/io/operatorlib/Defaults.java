@@ -1,0 +1,29 @@
+package io.operatorlib;
+
+/**
+ * The rules by which the library treats an operator, named after the release that introduced them. A new operator selects the latest:
+ *
+ * <pre>{@code
+ * Operator.named("wiki-operator").defaults(Defaults.V0_3)
+ * }</pre>
+ *
+ * <p>An upgrade of the library never changes the rules of your operator. A release with better rules adds a constant, and you select
+ * it when you are ready.
+ */
+public enum Defaults {
+    /** The rules of an operator that does not call {@link Operator#defaults}. They infer a cleanup from the form of a plan. */
+    V0_2,
+
+    /**
+     * The library does what a {@link Plan} states, and infers nothing.
+     *
+     * <ul>
+     *   <li>Only a {@linkplain Controller#cleanup cleanup} is called for a deleted resource.
+     *   <li>The step of a {@link Rollout} or a Job is done when the workload is complete.
+     *   <li>{@link Plan#prune()} also forgets that a Job has run, and deletes no custom resource.
+     *   <li>A resource that was exported and applied again does not use what the original has {@linkplain Plan#remember remembered}.
+     *   <li>A generated Secret is {@linkplain GeneratedSecret#synced synced}, and must live as long as the volumes that need it.
+     * </ul>
+     */
+    V0_3
+}

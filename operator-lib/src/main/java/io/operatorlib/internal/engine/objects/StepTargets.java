@@ -1,0 +1,187 @@
+package io.operatorlib.internal.engine.objects;
+
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Controller;
+import io.operatorlib.Meta;
+import io.operatorlib.ModelKind;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Selection;
+import io.operatorlib.Step;
+import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.markers.DryRunCreation;
+import io.operatorlib.internal.engine.markers.FinalizerRelease;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectCodec;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells which object a step concerns, and of which kind that is. */
+public final class StepTargets {
+    private final Controller<?, ?> controller;
+    private final Caches caches;
+    private final Map<Class<?>, KindRef> declared = new HashMap<>();
+
+    StepTargets(Controller<?, ?> controller, Caches caches) {
+        this.controller = controller;
+        this.caches = caches;
+        selections()
+                .forEach(selection -> selection
+                        .kind()
+                        .filter(ModelKind.class::isInstance)
+                        .ifPresent(kind -> declared.put(selection.type(), KindRef.of(kind))));
+    }
+
+    private Stream<Selection<?, ?>> selections() {
+        return Stream.concat(
+                controller.owned().stream(), controller.watched().stream().map(Controller.Watched::selection));
+    }
+
+    /** A short description of a step that is the same in each attempt, for log, status and metrics. */
+    public String describe(Step step) {
+        if (step instanceof Step.Perform perform) {
+            return FinalizerRelease.of(step)
+                    .map(name -> "Release " + name)
+                    .or(() -> DryRunCreation.of(step).map(object -> FailureCauses.DRY_RUN + named(object)))
+                    .orElseGet(() -> FailureCauses.PERFORM + DeprecatedTypes.actionOf(perform));
+        }
+        if (step instanceof Step.Remember remember) {
+            return (remember.value() == null ? "Forget " : "Remember ") + remember.key();
+        }
+        if (step instanceof Step.Prune prune) {
+            return prune.kind() == null ? "Prune" : "Prune " + prune.kind().kind();
+        }
+        Optional<KubernetesObject> object = object(step);
+        if (object.isPresent()) {
+            String verb = step instanceof Step.Create ? "Create " : "Apply ";
+            return (step instanceof Step.Generate ? "Generate " : verb) + named(object.get());
+        }
+        boolean patch = step instanceof Step.Patch || step instanceof Step.PatchItems;
+        return (patch ? "Patch " : "Delete ") + named(observed(step).orElseThrow());
+    }
+
+    /** All objects that these single steps name. */
+    public Stream<ObjectRef> namedBy(List<Step> steps, Meta resource) {
+        return steps.stream()
+                .flatMap(step -> object(step)
+                        .flatMap(object -> kind(object).map(kind -> new ObjectRef(kind, key(object, kind, resource))))
+                        .or(() -> observed(step).flatMap(this::target))
+                        .stream());
+    }
+
+    /** The objects that these single steps build or keep. */
+    public Stream<ObjectRef> wantedBy(List<Step> steps, Meta resource) {
+        return namedBy(steps.stream().filter(step -> object(step).isPresent()).toList(), resource);
+    }
+
+    /** The objects without an owner reference that these steps build or keep. */
+    public Set<ObjectRef> findOwnerless(List<Step> steps, Meta resource) {
+        var ownerless = new ArrayList<Step>();
+        for (Step step : steps) {
+            object(step)
+                    .map(KubernetesObject::getMetadata)
+                    .filter(meta -> meta.getOwnerReferences() == null
+                            || meta.getOwnerReferences().isEmpty())
+                    .ifPresent(any -> ownerless.add(step));
+        }
+        return ownerless.isEmpty() ? Set.of() : namedBy(ownerless, resource).collect(Collectors.toSet());
+    }
+
+    /** The object that a step applies. */
+    public static Optional<KubernetesObject> applied(Step step) {
+        return step instanceof Step.Apply || step instanceof Step.ApplyWorkload ? object(step) : Optional.empty();
+    }
+
+    public static ResourceKey key(KubernetesObject object, KindRef kind, Meta resource) {
+        V1ObjectMeta meta = object.getMetadata();
+        String namespace = Objects.requireNonNullElse(meta.getNamespace(), "");
+        String implied = namespace.isEmpty() ? resource.namespace() : namespace;
+        return new ResourceKey(kind.namespaced() ? implied : "", Objects.requireNonNull(meta.getName()));
+    }
+
+    /** The object that a step builds or keeps. */
+    public static Optional<KubernetesObject> object(Step step) {
+        if (step instanceof Step.Create create) {
+            return Optional.of(create.object());
+        }
+        if (step instanceof Step.Apply apply) {
+            return Optional.of(apply.object());
+        }
+        if (step instanceof Step.ApplyWorkload apply) {
+            return Optional.of(apply.object());
+        }
+        if (step instanceof Step.Generate generate) {
+            return Optional.of(generate.secret().template());
+        }
+        return step instanceof Step.Keep keep ? Optional.of(keep.object()) : Optional.empty();
+    }
+
+    /** The object that a step patches or deletes. */
+    public static Optional<Step.Target> observed(Step step) {
+        if (step instanceof Step.Patch patch) {
+            return Optional.of(patch.target());
+        }
+        if (step instanceof Step.PatchItems patch) {
+            return Optional.of(patch.target());
+        }
+        if (step instanceof Step.Delete delete) {
+            return Optional.of(delete.target());
+        }
+        return step instanceof Step.DeleteWithPropagation delete ? Optional.of(delete.target()) : Optional.empty();
+    }
+
+    private String named(KubernetesObject object) {
+        return kind(object).map(KindRef::kind).orElse(object.getClass().getSimpleName()) + " "
+                + object.getMetadata().getName();
+    }
+
+    private String named(Step.Target target) {
+        return kind(target).map(KindRef::kind).orElse("object") + " "
+                + target.key().name();
+    }
+
+    /** The kind of the object that a step concerns. */
+    public Optional<KindRef> kindOf(Step step) {
+        return object(step).flatMap(this::kind).or(() -> observed(step).flatMap(this::kind));
+    }
+
+    public Optional<KindRef> kind(KubernetesObject object) {
+        return Optional.ofNullable(declared.get(object.getClass())).or(() -> ObjectCodec.kindOf(object));
+    }
+
+    /**
+     * The kind of an observed object. Where several kinds have the same class, the object is looked up in their caches;
+     * empty if it is there no more.
+     */
+    private Optional<KindRef> kind(Step.Target target) {
+        return Optional.ofNullable(declared.get(target.type()))
+                .or(() -> BuiltInKinds.find(target.type()))
+                .or(() -> selections()
+                        .filter(selection -> selection.type() == (Class<?>) target.type())
+                        .map(KindRef::of)
+                        .filter(kind -> caches.holding(kind).stream()
+                                .flatMap(cache -> cache.get(target.key()).stream())
+                                .anyMatch(object -> object.uid().equals(target.uid())))
+                        .findFirst())
+                .or(() -> Optional.of(KindRef.of(controller.kind()))
+                        .filter(own -> caches.of(own)
+                                .get(target.key())
+                                .filter(resource -> resource.uid().equals(target.uid()))
+                                .isPresent()));
+    }
+
+    public Optional<ObjectRef> target(Step.Target target) {
+        return kind(target).map(kind -> new ObjectRef(kind, target.key()));
+    }
+}

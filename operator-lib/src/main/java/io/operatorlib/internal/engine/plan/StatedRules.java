@@ -1,0 +1,72 @@
+package io.operatorlib.internal.engine.plan;
+
+import io.operatorlib.Defaults;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/** The meaning of a plan with {@link Defaults#V0_3}, and of every declared cleanup: the tree runs as the author has stated it. */
+record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
+
+    @Override
+    public void checkStatements() {
+        PlanTree tree = run.tree();
+        if (!run.plan().finalizers().isEmpty()
+                || !tree.findAll(Node.Release.class).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the library stores and removes the finalizer of Controller.cleanup itself: remove Plan.finalizer and Plan.release");
+        }
+        if (run.from().meta().deleting() && !tree.findAll(Node.Prune.class).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a cleanup cannot prune: remove the step, because Kubernetes deletes the children afterwards, or use Plan.delete");
+        }
+        var keys = new HashSet<String>();
+        for (Node.Action action : tree.findAll(Node.Action.class)) {
+            action.record().filter(value -> !keys.add(value.key())).ifPresent(value -> {
+                throw new IllegalArgumentException(
+                        "two runOnce steps have the key " + value.key() + ": give each action a key of its own");
+            });
+        }
+        run.runner().secrets().checkNoneIsDeleted(tree.steps(), run.from());
+    }
+
+    @Override
+    public void checkRecords() {
+        if (run.from().meta().deleting()) {
+            run.runner().secrets().showRestored(run.attempt(), run.tree()::steps, run.from());
+        }
+    }
+
+    @Override
+    public boolean storeFinalizers() {
+        return run.finalizers().store(run.attempt(), run.from(), List.of());
+    }
+
+    @Override
+    public List<Node> nodes() {
+        return run.tree().nodes();
+    }
+
+    @Override
+    public boolean repairRecords() {
+        return run.objects().memory().repair(run.attempt(), run.from());
+    }
+
+    @Override
+    public List<String> findReleased() {
+        Optional<DeclaredCleanup<S, T>> cleanup =
+                run.finalizers().findDue(run.from().meta());
+        if (cleanup.isEmpty()) {
+            return List.of();
+        }
+        Optional<StepLog.Open> open = run.log().firstOpen();
+        if (open.isPresent()) {
+            run.log().addStop(open.get());
+            return List.of();
+        }
+        StepRefusedException.checkObserved(
+                "the finalizer stays", run.from().gaps().namespaces());
+        return List.of(cleanup.get().finalizer());
+    }
+}

@@ -1,0 +1,164 @@
+package io.operatorlib.internal.engine.plan;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.extended.controller.reconciler.Result;
+import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.markers.RolloutSteps;
+import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.engine.write.DesiredObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.pods.WorkloadProgress;
+import java.util.List;
+import java.util.Optional;
+
+/** The rule for one step as its author has stated it. The rule depends on the step alone, and never on its neighbours. */
+record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
+
+    /** A step passes if it only adds objects, or has nothing to do. Pruning finds that out for itself. */
+    @Override
+    public boolean passesWaitingStep() {
+        if (node instanceof Node.Write write) {
+            return write.adds();
+        }
+        if (node instanceof Node.Value value) {
+            return run.isStored(value.step());
+        }
+        if (node instanceof Node.Action action) {
+            return action.record().filter(run::isStored).isPresent();
+        }
+        boolean replaces =
+                node instanceof Node.Replacement || node.nodes().stream().anyMatch(Node.Replacement.class::isInstance);
+        return !(replaces && run.lacksObject());
+    }
+
+    @Override
+    public Result carryOut(String name) throws Exception {
+        if (node instanceof Node.Write || node instanceof Node.Replacement) {
+            return write(name, ((Node.Leaf) node).step());
+        }
+        if (node instanceof Node.Workload workload) {
+            return rollOut(workload);
+        }
+        if (node instanceof Node.Wait wait) {
+            return wait.ready() ? Result.DONE : Result.waiting("waiting until " + wait.what(), Hold.ALL);
+        }
+        if (node instanceof Node.Prune prune) {
+            return prune(name, prune.step());
+        }
+        if (node instanceof Node.Action action) {
+            perform(name, action);
+        } else if (node instanceof Node.Value value && !run.isStored(value.step())) {
+            checkObservation("the value is not stored");
+            run.write(name, value.step(), run.from());
+        }
+        return Result.DONE;
+    }
+
+    private Result write(String name, Step step) throws Exception {
+        run.write(name, step, run.from());
+        Optional<KubernetesObject> object = StepTargets.object(step);
+        if (object.isEmpty()) {
+            return Result.DONE;
+        }
+        if (step instanceof Step.Generate) {
+            run.records().track(run.attempt(), locate(object.get()), run.from());
+            return Result.DONE;
+        }
+        KindRef kind = run.objects().targets().kind(object.get()).orElseThrow();
+        if (kind.equals(ChildRecords.JOBS)) {
+            return awaitJob(locate(object.get()), step instanceof Step.Create);
+        }
+        // nothing can be created in such a namespace, and the Jobs and Secrets in it must not count
+        if (kind.equals(ChildRecords.NAMESPACES)
+                && run.objects()
+                        .live(run.attempt(), locate(object.get()))
+                        .filter(Json::deleting)
+                        .isPresent()) {
+            run.pollIfStopped();
+            return Result.waiting("the former namespace is still being deleted", Hold.ALL);
+        }
+        return Result.DONE;
+    }
+
+    /** A created Job can be awaited only in a cleanup, which recognizes its own children. Elsewhere the next plan cannot repeat the step. */
+    private Result awaitJob(ObjectRef target, boolean created) {
+        if (created && !run.from().meta().deleting()) {
+            return Result.DONE;
+        }
+        Optional<JsonObject> job = run.objects().live(run.attempt(), target);
+        if (created
+                && job.filter(live -> !DesiredObject.isFromCleanup(live, run.from()))
+                        .isPresent()) {
+            return Result.DONE;
+        }
+        WorkloadProgress progress =
+                job.map(live -> WorkloadProgress.of("Job", live)).orElse(WorkloadProgress.NOT_BEGUN);
+        if (progress.complete()) {
+            return Result.DONE;
+        }
+        run.pollIfStopped();
+        return Result.waiting(progress.message(), Hold.CHANGES);
+    }
+
+    private Result rollOut(Node.Workload workload) throws Exception {
+        RolloutSteps rollout = workload.rollout();
+        ObjectRef target = locate(rollout.workload());
+        boolean isJob = target.kind().equals(ChildRecords.JOBS);
+        if (isJob) {
+            run.records().track(run.attempt(), target, run.from());
+        }
+        for (Node part : workload.nodes()) {
+            if (part instanceof Node.Leaf leaf && !(part instanceof Node.Keep)) {
+                run.write(run.describe(leaf), leaf.step(), run.from());
+            }
+        }
+        Hold hold = rollout.awaited() ? Hold.ALL : Hold.CHANGES;
+        if (!rollout.complete()) {
+            return Result.waiting(rollout.progress(), hold);
+        }
+        // the reconciler has judged the workload before this apply, which may have undone another client's change
+        boolean restarts = !isJob
+                && run.attempt().result(target).filter(WorkloadProgress::behind).isPresent();
+        return restarts ? Result.waiting(WorkloadProgress.NOT_BEGUN.message(), hold) : Result.DONE;
+    }
+
+    private void perform(String name, Node.Action action) throws Exception {
+        if (action.record().isEmpty()) {
+            run.perform(name, action, run.findNewValues());
+            return;
+        }
+        Step.Remember record = action.record().get();
+        if (!run.isStored(record)) {
+            checkObservation("the action does not run");
+            run.perform(name, action, List.of(record));
+            run.write(run.objects().targets().describe(record), record, run.from());
+        }
+    }
+
+    private Result prune(String name, Step.Prune step) {
+        try {
+            run.prune(name, step, new StatedPruning(run, step));
+            return Result.DONE;
+        } catch (StepRefusedException e) {
+            if (!e.reason().equals(StepRefusedException.WAITING)) {
+                throw e;
+            }
+            return Result.waiting(String.valueOf(e.getMessage()), Hold.ALL);
+        }
+    }
+
+    /** A stored value stays, so it must not come from an observation that lacks objects. */
+    private void checkObservation(String result) {
+        StepRefusedException.checkObserved(result, run.from().gaps().namespaces());
+        run.attempt().checkChildrenSeen();
+    }
+
+    private ObjectRef locate(KubernetesObject object) {
+        KindRef kind = run.objects().targets().kind(object).orElseThrow();
+        return new ObjectRef(kind, StepTargets.key(object, kind, run.from().meta()));
+    }
+}

@@ -1,0 +1,73 @@
+package io.operatorlib.internal.engine.plan;
+
+import io.operatorlib.Meta;
+import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.ReconcileResult;
+import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What has become of the steps of one plan so far. */
+public final class StepLog {
+    private final List<String> states = new ArrayList<>();
+    private final List<String> effects = new ArrayList<>();
+    private final List<Failure> failures = new ArrayList<>();
+    private final List<Failure> independentFailures = new ArrayList<>();
+    private Optional<Open> firstOpen = Optional.empty();
+    private Optional<Open> stop = Optional.empty();
+
+    /** A step that is not done, with the reason for people. */
+    record Open(String step, StepState state, String reason) {}
+
+    void add(String step, StepState state, String reason) {
+        states.add(state.describe(step, reason));
+        if (state != StepState.DONE && firstOpen.isEmpty()) {
+            firstOpen = Optional.of(new Open(step, state, reason));
+        }
+    }
+
+    /** The first step that is not done, in any sequence. */
+    Optional<Open> firstOpen() {
+        return firstOpen;
+    }
+
+    /** Records that the plan cannot go on before this step is done. The first such step is reported. */
+    void addStop(Open step) {
+        stop = stop.or(() -> Optional.of(step));
+    }
+
+    Optional<Open> stop() {
+        return stop;
+    }
+
+    /** Records that a step has changed something. */
+    public void addEffect(String step) {
+        effects.add(step);
+    }
+
+    void addFailure(Failure failure) {
+        failures.add(failure);
+    }
+
+    public List<Failure> failures() {
+        return failures;
+    }
+
+    /** Records that the failures from this index on are those of an independent part. */
+    void markIndependent(int first) {
+        independentFailures.addAll(failures.subList(first, failures.size()));
+    }
+
+    /** The rest of a plan goes on after independent failures, and so does its timer, unless the server has asked for a pause. */
+    boolean keepsTimer() {
+        return independentFailures.containsAll(failures)
+                && failures.stream()
+                        .allMatch(failure ->
+                                failure.terminal() || failure.atLeast().isZero());
+    }
+
+    ReconcileResult toResult(End end, Meta resource) {
+        return new ReconcileResult(end, Optional.of(resource), states, effects);
+    }
+}

@@ -1,0 +1,155 @@
+package io.operatorlib.internal.engine.plan;
+
+import io.operatorlib.internal.engine.attempt.KindNotServedException;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.plan.StepRule.Hold;
+import io.operatorlib.internal.engine.plan.StepRule.Result;
+import io.operatorlib.leader.LeadershipLostException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs one sequence of a plan's tree from top to bottom. All rules for the order of steps are here.
+ *
+ * <h2>Flow</h2>
+ *
+ * <pre>
+ *  Hold.NONE ── a step waits ──▶ Hold.CHANGES ── a step would do more than add an object ──▶ Hold.ALL
+ *      └───────────────────────────────┴── a step fails, or the author waits for it ───────────┘
+ * </pre>
+ *
+ * <p>With {@code Hold.ALL}, the remaining steps are skipped. An independent part begins with the hold of the sequence around it, and
+ * does not change that hold.
+ */
+final class TreeWalk<S, T> {
+    private final PlanRun<S, T> run;
+    private final StepLog log;
+    private Hold hold;
+
+    /** The first waiting step of this sequence, or of those around it. */
+    private Optional<StepLog.Open> awaited;
+
+    private Optional<Delay> delay = Optional.empty();
+
+    /** The first step that the engine has held back. If that was for its kind, the exception names all kinds that are not served. */
+    private record Delay(String step, Exception why) {
+        Delay and(Exception next) {
+            return why instanceof KindNotServedException kinds && next instanceof KindNotServedException more
+                    ? new Delay(step, kinds.and(more))
+                    : this;
+        }
+    }
+
+    private TreeWalk(PlanRun<S, T> run, Hold hold, Optional<StepLog.Open> awaited) {
+        this.run = run;
+        this.log = run.log();
+        this.hold = hold;
+        this.awaited = awaited;
+    }
+
+    static void runAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
+        new TreeWalk<>(run, Hold.NONE, Optional.empty()).walk(nodes);
+    }
+
+    static void skipAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
+        new TreeWalk<>(run, Hold.ALL, Optional.empty()).walk(nodes);
+    }
+
+    private void walk(List<Node> nodes) throws InterruptedException {
+        for (Node node : nodes) {
+            visit(node);
+        }
+        delay.ifPresent(first -> run.fail(first.step(), first.why()));
+    }
+
+    private void visit(Node node) throws InterruptedException {
+        if (node instanceof Node.Independent) {
+            int before = log.failures().size();
+            new TreeWalk<>(run, hold, awaited).walk(node.nodes());
+            log.markIndependent(before);
+        } else if (node instanceof Node.Together group) {
+            if (hold != Hold.ALL) {
+                run.sendTogether(group.applies());
+            }
+            for (Node member : group.nodes()) {
+                visit(member);
+            }
+            run.endTogether();
+        } else if (node instanceof Node.Postponed part) {
+            postpone(part);
+        } else if (node instanceof Node.Checkpoint checkpoint) {
+            if (hold != Hold.ALL) {
+                checkpoint.listener().run();
+            }
+        } else if (node instanceof Node.Inferred inferred) {
+            runStep(inferred.leaf(), inferred.rule());
+        } else {
+            runStep(node, new StatedStep<>(run, node));
+        }
+    }
+
+    private void postpone(Node.Postponed part) throws InterruptedException {
+        if (part.holdsBack() && hold != Hold.ALL && !part.nodes().isEmpty()) {
+            end(
+                    "When",
+                    Result.waiting(
+                            "a part waits for its condition. If the part is not due, let the reconciler leave it out",
+                            Hold.CHANGES));
+        }
+        skipAll(run, part.nodes());
+    }
+
+    private void runStep(Node node, StepRule rule) throws InterruptedException {
+        String name = run.describe(node);
+        if (hold == Hold.CHANGES && !rule.passesWaitingStep()) {
+            rule.noteSkipped(name);
+            awaited.ifPresent(log::addStop);
+            hold = Hold.ALL;
+        }
+        if (hold == Hold.ALL) {
+            log.add(name, StepState.SKIPPED, "");
+            return;
+        }
+        try {
+            end(name, rule.carryOut(name));
+        } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
+            throw e;
+        } catch (Exception e) {
+            if (StepRefusedException.onlyDelays(e)) {
+                endDelayed(node, name, e);
+            } else {
+                log.add(name, StepState.FAILED, "");
+                run.fail(name, e);
+                delay = Optional.empty();
+                hold = Hold.ALL;
+            }
+        }
+    }
+
+    /** No event may tell when the step can go on, so it is reported and retried like a failure. */
+    private void endDelayed(Node node, String name, Exception why) {
+        delay = Optional.of(delay.map(first -> first.and(why)).orElseGet(() -> new Delay(name, why)));
+        boolean writesObject =
+                !(node instanceof Node.Value || node instanceof Node.Action || node instanceof Node.Prune);
+        if (writesObject) {
+            run.noteMissingObject();
+        }
+        boolean isAwaited =
+                node instanceof Node.Workload workload && workload.rollout().awaited();
+        end(name, Result.waiting(String.valueOf(why.getMessage()), isAwaited ? Hold.ALL : Hold.CHANGES));
+    }
+
+    private void end(String name, Result result) {
+        log.add(name, result.state(), result.reason());
+        if (result.hold() == Hold.NONE) {
+            return;
+        }
+        var step = new StepLog.Open(name, result.state(), result.reason());
+        awaited = awaited.or(() -> Optional.of(step));
+        hold = result.hold();
+        if (hold == Hold.ALL) {
+            log.addStop(step);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.operatorlib.internal.engine.records;
+
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.pods.JobRun;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides on remembered values that were written for another resource. An export carries them in its annotations, and so does a backup.
+ *
+ * <p><b>Flow.</b> Under another name they never count: see {@link RememberedValues}. Under the same name they count after a restore,
+ * which shows in the managed fields or in the children. Otherwise the user is asked, because both mistakes lose data: with the values a
+ * migration is skipped on an empty volume, and without them an import runs over restored data.
+ */
+public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<?, ?> from) {
+
+    /** Tells the user that a copy under another name starts without the values of its original. */
+    public void warnOfCopy() {
+        RememberedValues.findOriginal(from.object())
+                .ifPresent(original -> attempt.warn(
+                        "CopiedResource",
+                        "the annotations " + Remembered.PREFIX + "* belong to " + original
+                                + ", so this resource does not use them. To move them to a new name, create the resource without the annotation "
+                                + RememberedValues.HEADER));
+    }
+
+    /**
+     * Makes the values the resource's own, or discards them.
+     *
+     * @param childrenRestored tells whether children have arrived with the resource
+     * @return false for a resource that was deleted before that was decided. No plan has run for it, and its cleanup would destroy what
+     *     belongs to the original
+     * @throws StepRefusedException if the user has to decide
+     */
+    public boolean settle(BooleanSupplier childrenRestored) {
+        if (readAnnotation(RememberedValues.HEADER).isEmpty()
+                && RememberedValues.storedCopy(from.object()).isEmpty()) {
+            return true;
+        }
+        RememberedValues known = RememberedValues.of(from.object());
+        String uid = from.meta().uid();
+        if (known.values().isEmpty() || known.uid().equals(uid)) {
+            return true;
+        }
+        boolean moved = !known.writtenFor().equals(from.key());
+        boolean ownWithoutUid = known.uid().isEmpty()
+                && !moved
+                && !RememberedValues.storedCopy(from.object()).isEmpty();
+        if (!ownWithoutUid && readAnnotation(RememberedValues.DISCARD).equals(uid)) {
+            memory.forget(attempt, known.values().keySet(), from);
+            throw new StaleObservationException("the values of the original were discarded");
+        }
+        if (ownWithoutUid
+                || isConfirmed(moved)
+                || (!moved && areCheckedAnyway(known))
+                || childrenRestored.getAsBoolean()
+                || memory.hasRestoredManagers(from)) {
+            memory.repair(attempt, from);
+            return true;
+        }
+        if (from.meta().deleting()) {
+            attempt.warn(
+                    "CleanupSkipped",
+                    "the resource has the remembered values of another one and was never reconciled, so nothing is cleaned up");
+            return false;
+        }
+        throw new StepRefusedException(
+                moved ? StepRefusedException.MOVED : StepRefusedException.RECREATED,
+                "the annotations of this resource were written for "
+                        + (moved
+                                ? "the resource in the namespace "
+                                        + known.writtenFor().namespace()
+                                : "an earlier resource of this name")
+                        + ". If you have also restored its data, annotate this resource with " + RememberedValues.KEEP
+                        + "=" + uid
+                        + ". To start afresh, annotate it with " + RememberedValues.DISCARD + "=" + uid
+                        + ". The annotations say: "
+                        + String.join("; ", RecordTexts.describe(known)));
+    }
+
+    private boolean isConfirmed(boolean moved) {
+        return readAnnotation(RememberedValues.KEEP).equals(from.meta().uid())
+                || (moved
+                        && readAnnotation(RememberedValues.RESTORED_INTO)
+                                .equals(from.key().namespace()));
+    }
+
+    /** The record of a Secret or of a tracked child skips no work: its step looks at the object itself. */
+    private static boolean areCheckedAnyway(RememberedValues known) {
+        return known.values().keySet().stream()
+                .noneMatch(key -> Remembered.isReconcilersAnnotation(Remembered.PREFIX + key)
+                        || JobRun.isRecord(Remembered.PREFIX + key));
+    }
+
+    private String readAnnotation(String name) {
+        return Json.text(from.object(), "metadata", "annotations", name);
+    }
+}

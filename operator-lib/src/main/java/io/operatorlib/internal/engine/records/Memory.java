@@ -1,0 +1,200 @@
+package io.operatorlib.internal.engine.records;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Defaults;
+import io.operatorlib.Kind;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.status.StatusDocument;
+import io.operatorlib.internal.engine.write.NoOpWriteCache;
+import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.log.Loggers;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Stores the {@link RememberedValues} of a controller's resources.
+ *
+ * <p><b>Guarantees.</b> Each write names the version that it changes, so neither a replace nor another controller's value is
+ * overwritten. A conflict is resolved here, because a new reconcile would repeat the action that the value records.
+ */
+public final class Memory {
+    /** After so many conflicts in a row the resource changes so often that a new observation is better. */
+    private static final int ATTEMPTS = 6;
+
+    /** The API's limit for the message of a condition. */
+    private static final int LONGEST_COPY = 32_768;
+
+    /** The operator may not write the status, the kind has none, or its schema refuses the condition. */
+    private static final Set<Integer> NO_PLACE = Set.of(400, 403, 404, 422);
+
+    private static final Logger LOG = Loggers.get(Memory.class);
+
+    private final KindRef kind;
+    private final boolean hasConditions;
+    private final boolean writesUid;
+    private final Writer writer;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    public Memory(Kind<?, ?> kind, Writer writer, Defaults defaults) {
+        this.writesUid = defaults != Defaults.V0_2;
+        this.kind = KindRef.of(kind);
+        this.hasConditions = StatusDocument.open(kind);
+        this.writer = writer;
+    }
+
+    /** Unlike the observation, these values reflect the earlier steps of the plan. */
+    public RememberedValues read(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+        return RememberedValues.of(latest(attempt, from));
+    }
+
+    private JsonObject latest(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+        return attempt.result(new ObjectRef(kind, from.key())).orElse(from.object());
+    }
+
+    /** Stores a value, or removes it if it is null. Tells whether that changed something. */
+    public boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<?, ?> from) {
+        BooleanSupplier stored = () -> read(attempt, from).get(key).equals(Optional.ofNullable(value));
+        if (stored.getAsBoolean()) {
+            return false;
+        }
+        try {
+            store(attempt, from, Collections.<String, @Nullable String>singletonMap(key, value));
+        } catch (ApiException | StepRefusedException e) {
+            if (!stored.getAsBoolean()) {
+                throw e;
+            }
+            // the copy has it, so no later plan repeats the steps that follow; the repair reports the annotations
+        }
+        return true;
+    }
+
+    /** Brings back what a replace or a restore has removed, and tells whether something was missing. */
+    public boolean repair(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+        JsonObject before = latest(attempt, from);
+        if (from.meta().deleting()
+                || (RememberedValues.storedCopy(before).isEmpty()
+                        && Json.object(before, "metadata", "annotations").keySet().stream()
+                                .noneMatch(RememberedValues::isAnnotation))) {
+            return false;
+        }
+        store(attempt, from, new HashMap<>());
+        return !Json.resourceVersion(latest(attempt, from)).equals(Json.resourceVersion(before));
+    }
+
+    /** Removes values in one write, and tells whether one of them was stored. */
+    public boolean forget(ReconcileAttempt attempt, Collection<String> keys, Snapshot<?, ?> from) {
+        if (Collections.disjoint(read(attempt, from).values().keySet(), keys)) {
+            return false;
+        }
+        var changes = new HashMap<String, @Nullable String>();
+        keys.forEach(key -> changes.put(key, null));
+        store(attempt, from, changes);
+        return true;
+    }
+
+    /** Tells whether the managed fields name the operator. A backup tool restores them, whereas kubectl leaves them out of a copy. */
+    public boolean hasRestoredManagers(Snapshot<?, ?> from) {
+        return writer.find(new ObjectRef(kind, from.key()), from.meta().uid()).stream()
+                .flatMap(resource -> ManagedFields.entries(resource).stream())
+                .anyMatch(entry -> writer.managers().ours(Json.text(entry, "manager"))
+                        && Json.at(entry, "fieldsV1", "f:metadata", "f:annotations", "f:" + RememberedValues.HEADER)
+                                != null);
+    }
+
+    private void store(ReconcileAttempt attempt, Snapshot<?, ?> from, Map<String, @Nullable String> changes) {
+        var target = new ObjectRef(kind, from.key());
+        JsonObject resource = latest(attempt, from);
+        for (int tried = 1; ; tried++) {
+            try {
+                RememberedValues known = RememberedValues.of(resource);
+                String uid = from.meta().uid();
+                write(
+                        attempt,
+                        target,
+                        resource,
+                        known.with(from.key(), writesUid || known.uid().equals(uid) ? uid : "", changes));
+                return;
+            } catch (ApiException e) {
+                if (!e.conflict() && !e.notFound()) {
+                    throw explain(e);
+                }
+                Optional<JsonObject> current = writer.find(target, from.meta().uid());
+                if (current.isEmpty() || tried == ATTEMPTS) {
+                    writer.unknown(attempt, target);
+                    throw new StaleObservationException(e.status());
+                }
+                resource = current.get();
+            }
+        }
+    }
+
+    private static RuntimeException explain(ApiException e) {
+        return !e.reason().equals("Forbidden")
+                ? e
+                : new StepRefusedException(
+                        StepRefusedException.FORBIDDEN,
+                        e.status() + ". The step annotates the resource: declare that with"
+                                + " ControllerOptions.plansMay(kind, \"patch\"), and install the roles again");
+    }
+
+    private void write(ReconcileAttempt attempt, ObjectRef target, JsonObject stored, RememberedValues wanted) {
+        String copy = wanted.toCopy();
+        boolean fits = hasConditions && copy.length() <= LONGEST_COPY;
+        if (!fits) {
+            warn(hasConditions ? "they exceed " + LONGEST_COPY + " characters" : "its status has no conditions");
+        }
+        JsonObject resource = fits ? writeCopy(attempt, target, stored, copy) : stored;
+        JsonObject annotations = wanted.toPatch(resource);
+        if (!annotations.isEmpty()) {
+            JsonObject meta = Json.with(new JsonObject(), "annotations", annotations);
+            meta.addProperty("resourceVersion", Json.resourceVersion(resource));
+            resource = writer.mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
+        }
+        if (hasConditions && (wanted.values().isEmpty() || !fits)) {
+            writeCopy(attempt, target, resource, "");
+        }
+    }
+
+    /** Returns the resource with this copy, or without one if that is empty. */
+    private JsonObject writeCopy(ReconcileAttempt attempt, ObjectRef target, JsonObject resource, String copy) {
+        if (copy.equals(RememberedValues.storedCopy(resource))) {
+            return resource;
+        }
+        JsonObject status = StatusDocument.withCopy(resource, copy);
+        try {
+            return writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, resource)
+                    ? resource
+                    : writer.status(attempt, target, resource, status, List.of("conditions"));
+        } catch (ApiException e) {
+            if (!NO_PLACE.contains(e.code())) {
+                throw e;
+            }
+            warn(e.status());
+            return resource;
+        }
+    }
+
+    private void warn(String problem) {
+        if (!warned.getAndSet(true)) {
+            LOG.warn("kubectl replace would erase remembered values kind={} problem=\"{}\"", kind, problem);
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package io.operatorlib.internal.engine.status;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.Condition;
+import io.operatorlib.Kind;
+import io.operatorlib.Outcome;
+import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.engine.fields.StatusOwners;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.kube.Texts;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the next status of one resource from the stored one and from what a reconcile reports: the fields and conditions of
+ * its plan, {@code observedGeneration}, and the condition {@code Reconciled}.
+ *
+ * <p><b>Guarantees.</b> What other managers have written stays: see {@link StatusOwners}. A condition keeps the time of its
+ * last transition while its value is the same. {@code Ready} is not {@code True} for a generation whose steps have failed or
+ * are still rolling out.
+ */
+public final class StatusDocument {
+    /** Bytes. The API allows 32 KiB for the message of a condition. Nobody reads that much, and it is copied often. */
+    private static final int LONGEST_MESSAGE = 1024;
+
+    /** Of a longer message this many characters at the end are kept, because a cause often stands there. */
+    private static final int KEPT_END = 80;
+
+    private static final String CONDITIONS = "conditions";
+    private static final String GENERATION = "observedGeneration";
+    private static final String TRANSITION = "lastTransitionTime";
+
+    private final JsonObject stored;
+    private final StatusOwners owners;
+    private final Predicate<String> own;
+    private final boolean open;
+    private final long generation;
+    private final Instant now;
+    private final Map<String, JsonObject> reported = new LinkedHashMap<>();
+    private JsonObject fields;
+    private boolean complete;
+
+    /**
+     * A status in which nothing is reported yet.
+     *
+     * @param own tells whether the condition of a type is this controller's
+     * @param open see {@link #open}
+     * @param generation the generation that was observed
+     */
+    StatusDocument(
+            JsonObject stored, StatusOwners owners, Predicate<String> own, boolean open, long generation, Instant now) {
+        this.stored = stored;
+        this.owners = owners;
+        this.own = own;
+        this.open = open;
+        this.generation = generation;
+        this.now = now;
+        this.fields = withoutConditions(stored);
+    }
+
+    /**
+     * Reports what a plan says. A plan without a status leaves the fields as they are, and if the controller has written some,
+     * also the conditions that it does not name: it reports only a part.
+     *
+     * @param status the fields of the plan, which may have conditions of their own; null if it has no status
+     */
+    void plan(@Nullable JsonObject status, List<Condition> conditions) {
+        if (status == null && FormerBehavior.CONDITIONS_REPLACE_THE_STATUS.isSelected()) {
+            status = new JsonObject();
+        }
+        complete = status != null
+                || (!conditions.isEmpty()
+                        && fields.keySet().stream().noneMatch(name -> !name.equals(GENERATION) && owners.wrote(name)));
+        if (status != null) {
+            fields = owners.members(fields, withoutConditions(status));
+            Json.list(status, CONDITIONS).forEach(this::reportField);
+        }
+        conditions.forEach(this::report);
+        if (open) {
+            fields.addProperty(GENERATION, generation);
+        }
+    }
+
+    private void reportField(JsonElement item) {
+        if (!(item instanceof JsonObject condition)
+                || Json.text(condition, "type").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "each item of the status field conditions needs a type, as V1Condition has:"
+                            + " rename the field, or remove it and use Plan.condition");
+        }
+        if (open) {
+            String given = Json.text(condition, TRANSITION);
+            condition.addProperty(TRANSITION, since(condition).orElse(given.isEmpty() ? timestamp() : given));
+            condition.addProperty(GENERATION, Json.number(generation, condition, GENERATION));
+            condition.addProperty("message", shortenMessage(Json.text(condition, "message")));
+        }
+        reported.put(Json.text(condition, "type"), condition);
+    }
+
+    /** Reports one condition, in place of an earlier one of its type. */
+    void report(Condition condition) {
+        var json = new JsonObject();
+        json.addProperty("type", condition.type());
+        json.addProperty("status", condition.status().text());
+        if (open) { // most built-in conditions have no such field
+            json.addProperty(GENERATION, generation);
+        }
+        json.addProperty(TRANSITION, since(json).orElseGet(this::timestamp));
+        json.addProperty("reason", condition.reason());
+        json.addProperty("message", shortenMessage(condition.message()));
+        reported.put(condition.type(), json);
+    }
+
+    /** Leaves the stored condition of a type as it is. */
+    void keep(String type) {
+        condition(stored, type).ifPresent(condition -> reported.put(type, condition));
+    }
+
+    /** The types of the reported conditions. */
+    Set<String> types() {
+        return reported.keySet();
+    }
+
+    /**
+     * Replaces the controller's {@code Ready=True} by {@code Unknown} if the library knows better. Neither a rollout nor a
+     * passing failure of the API server casts doubt on a generation that has been ready already.
+     *
+     * @param rollout finds a child that is rolling out
+     */
+    void doubtReady(Outcome outcome, Supplier<Optional<String>> rollout) {
+        Optional<JsonObject> before = condition(stored, Condition.READY).filter(StatusDocument::holds);
+        JsonObject planned = reported.get(Condition.READY);
+        if (planned == null ? complete || before.isEmpty() || !own.test(Condition.READY) : !holds(planned)) {
+            return;
+        }
+        boolean proven = before.filter(ready -> Json.number(generation, ready, GENERATION) == generation)
+                .isPresent();
+        if (outcome instanceof Outcome.Failed failed) {
+            if (!proven || failed.cause() != Outcome.Cause.UNAVAILABLE) {
+                report(Condition.unknown(Condition.READY, "NotReconciled", message(failed)));
+            }
+        } else if (!proven && planned != null) {
+            rollout.get()
+                    .ifPresent(child -> report(
+                            Condition.unknown(Condition.READY, "RollingOut", child + " has not rolled out yet")));
+        }
+    }
+
+    /** The next status. */
+    JsonObject json() {
+        reported.remove(RememberedValues.CONDITION); // a reconciler may pass the stored conditions on
+        JsonArray conditions = StatusOwners.conditions(
+                Json.objects(stored, CONDITIONS),
+                List.copyOf(reported.values()),
+                type -> complete && own.test(type) && !type.equals(RememberedValues.CONDITION));
+        conditions
+                .asList()
+                .sort(Comparator.comparing(
+                        item -> RememberedValues.isCopy(item.getAsJsonObject()))); // people read the others
+        if (!conditions.isEmpty()) {
+            fields.add(CONDITIONS, conditions);
+        }
+        return fields;
+    }
+
+    /** The status of a resource with this copy of its {@link RememberedValues}, or without one if that is empty. */
+    public static JsonObject withCopy(JsonObject resource, String copy) {
+        var condition = new JsonObject();
+        condition.addProperty("type", RememberedValues.CONDITION);
+        condition.addProperty("status", Condition.Status.TRUE.text());
+        condition.addProperty(TRANSITION, Json.text(resource, "metadata", "creationTimestamp"));
+        condition.addProperty("reason", "CopyOfAnnotations");
+        condition.addProperty("message", copy);
+        JsonObject status = Json.object(resource, "status");
+        return Json.with(
+                status,
+                CONDITIONS,
+                StatusOwners.conditions(
+                        Json.objects(status, CONDITIONS),
+                        copy.isEmpty() ? List.of() : List.of(condition),
+                        RememberedValues.CONDITION::equals));
+    }
+
+    private static JsonObject withoutConditions(JsonObject status) {
+        var fields = new JsonObject();
+        fields.asMap().putAll(status.asMap());
+        fields.remove(CONDITIONS);
+        return fields;
+    }
+
+    private Optional<String> since(JsonObject condition) {
+        return condition(stored, Json.text(condition, "type"))
+                .filter(before -> Json.text(before, "status").equals(Json.text(condition, "status")))
+                .map(before -> Json.text(before, TRANSITION))
+                .filter(time -> !time.isEmpty());
+    }
+
+    private String timestamp() {
+        return now.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static boolean holds(JsonObject condition) {
+        return Json.text(condition, "status").equals(Condition.Status.TRUE.text());
+    }
+
+    /** The condition of a type in a status. */
+    static Optional<JsonObject> condition(JsonObject status, String type) {
+        return Json.objects(status, CONDITIONS).stream()
+                .filter(condition -> Json.text(condition, "type").equals(type))
+                .findFirst();
+    }
+
+    /** The condition {@code Reconciled} for an outcome. */
+    static Condition reconciled(Outcome outcome) {
+        if (outcome instanceof Outcome.Failed failed) {
+            return Condition.of(Condition.RECONCILED, false, failed.reason(), message(failed));
+        }
+        return Condition.of(Condition.RECONCILED, true, "Reconciled", "the last plan was carried out");
+    }
+
+    /** Tells whether a status shows a failure. */
+    static boolean shows(JsonObject status, Outcome.Failed failed) {
+        return condition(status, Condition.RECONCILED)
+                .filter(condition -> Json.text(condition, "message").equals(message(failed)))
+                .isPresent();
+    }
+
+    private static String message(Outcome.Failed failed) {
+        return shortenMessage(failed.step() + ": " + failed.message());
+    }
+
+    /** The generation of the object for which its status was written last; 0 if there is none. */
+    public static long observedGeneration(JsonObject object) {
+        return Json.number(0, object, "status", GENERATION);
+    }
+
+    /**
+     * Tells whether the engine may add its condition and {@code observedGeneration} to the status of a kind. A model class of
+     * client-java has a fixed schema.
+     */
+    public static boolean open(Kind<?, ?> kind) {
+        return kind.status() != Void.class
+                && !(kind.status() instanceof Class<?> type
+                        && type.getName().startsWith("io.kubernetes.client.openapi.models."))
+                && BuiltInKinds.known(KindRef.of(kind)).isEmpty();
+    }
+
+    /**
+     * Checks that a status record's own field {@code conditions}, if it has one, can be stored among the other conditions.
+     *
+     * @throws IllegalArgumentException if it is no list of objects with a type
+     */
+    static void checkOwnConditions(Kind<?, ?> kind) {
+        if (!(kind.status() instanceof Class<?> status) || !status.isRecord()) {
+            return;
+        }
+        for (RecordComponent field : status.getRecordComponents()) {
+            if (field.getName().equals(CONDITIONS) && !listOfConditions(field)) {
+                throw new IllegalArgumentException(
+                        "the field conditions of " + status.getSimpleName() + " must be a list of"
+                                + " objects with a type, such as V1Condition: rename it, or remove it and use Plan.condition");
+            }
+        }
+    }
+
+    private static boolean listOfConditions(RecordComponent field) {
+        if (!Collection.class.isAssignableFrom(field.getType())
+                || !(field.getGenericType() instanceof ParameterizedType list)) {
+            return false;
+        }
+        return !(list.getActualTypeArguments()[0] instanceof Class<?> item)
+                || Stream.of(item.getMethods())
+                        .anyMatch(method -> Set.of("type", "getType").contains(method.getName()));
+    }
+
+    /** The names of the top-level fields that differ between two statuses. */
+    static List<String> changedFields(JsonObject before, JsonObject after) {
+        var names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        names.removeIf(name -> Json.equal(before.get(name), after.get(name)));
+        return List.copyOf(names);
+    }
+
+    private static String shortenMessage(String message) {
+        if (Texts.shortened(message, LONGEST_MESSAGE).length() == message.length()) {
+            return message;
+        }
+        String end = "…" + message.substring(message.offsetByCodePoints(message.length(), -KEPT_END));
+        return Texts.shortened(message, LONGEST_MESSAGE - end.getBytes(StandardCharsets.UTF_8).length) + end;
+    }
+}

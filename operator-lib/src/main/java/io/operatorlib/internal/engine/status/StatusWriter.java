@@ -1,0 +1,372 @@
+package io.operatorlib.internal.engine.status;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Outcome;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.ReconcileResult;
+import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.fields.AdoptedFields;
+import io.operatorlib.internal.engine.fields.StatusOwners;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.write.NoOpWriteCache;
+import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+
+/**
+ * Writes the status of a resource, if it has to change.
+ *
+ * <p><b>Guarantees.</b> The request names the version into which the report was merged, so nothing that another client writes
+ * meanwhile is lost. Where several controllers reconcile one resource, the success of one does not hide the failure of
+ * another in their common condition {@code Reconciled}.
+ */
+public final class StatusWriter<S, T> {
+    /** The effect that a status write is in a result. */
+    public static final String STATUS = "Status";
+
+    private static final int UNPROCESSABLE = 422;
+
+    /** Answers that do not depend on the status: no credentials, a timeout, too many requests, an overloaded server. */
+    private static final Set<Integer> PASSING = Set.of(401, 408, 429, 502, 503, 504);
+
+    /** After so many conflicts in a row the resource changes so often that a new observation is better. */
+    private static final int ATTEMPTS = 4;
+
+    /** A controller has a few types of conditions. More than this many are names of objects. */
+    private static final int MOST_TYPES = 1_000;
+
+    private static final Logger LOG = Loggers.get(StatusWriter.class);
+
+    private final Kind<S, T> kind;
+    private final Set<String> finalizers;
+    private final boolean open;
+    private final boolean custom;
+    private final Codec codec;
+    private final Writer writer;
+    private final Rollouts rollouts;
+    private final Scheduler scheduler;
+    private final Predicate<Outcome.Failed> readyDespite;
+    private final Set<String> reportedTypes = ConcurrentHashMap.newKeySet();
+
+    /** The last failure of another manager that this controller has overwritten, by resource. */
+    private final Map<ResourceKey, String> overwritten = new ConcurrentHashMap<>();
+
+    public StatusWriter(
+            Controller<S, T> controller,
+            Codec codec,
+            Caches caches,
+            Writer writer,
+            Scheduler scheduler,
+            Predicate<Outcome.Failed> readyDespite) {
+        this.readyDespite = readyDespite;
+        this.kind = controller.kind();
+        this.finalizers = Set.copyOf(controller.finalizers());
+        StatusDocument.checkOwnConditions(kind);
+        this.open = StatusDocument.open(kind);
+        this.custom = BuiltInKinds.known(KindRef.of(kind)).isEmpty();
+        this.codec = codec;
+        this.writer = writer;
+        this.rollouts = new Rollouts(controller, caches);
+        this.scheduler = scheduler;
+    }
+
+    /**
+     * What became of a status and of the plan that reports it.
+     *
+     * @param refused why the status can never be written as it is; empty if that is not the case
+     * @param hidden whether the plan has failed and the status has no place to say so
+     */
+    public record Written(ReconcileResult result, Optional<Failure> refused, boolean hidden) {
+        /** A result that needs no Event. */
+        public static Written of(ReconcileResult result) {
+            return new Written(result, Optional.empty(), false);
+        }
+    }
+
+    /** The status after a report, and whether that took a request. */
+    private record Stored(JsonObject status, boolean changed) {
+        boolean hides(Outcome outcome) {
+            return outcome instanceof Outcome.Failed failed && !StatusDocument.shows(status, failed);
+        }
+    }
+
+    /**
+     * Writes what a plan reports, and the outcome of carrying it out. If the status is refused, the former one stays, and
+     * its condition {@code Reconciled} tells why.
+     *
+     * @param result the result of carrying out the plan
+     */
+    public Written write(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, ReconcileResult result) {
+        attempt.begin(STATUS);
+        boolean failed = outcome instanceof Outcome.Failed;
+        boolean silent = plan.status() == null && plan.conditions().isEmpty();
+        try {
+            boolean adopted = adoptFields(attempt, from.object());
+            if (silent && (!open || (plan.steps().isEmpty() && !failed))) {
+                return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
+            }
+            Stored stored = store(attempt, from.object(), outcome, status -> {
+                if (!silent) {
+                    status.plan(plan.status() == null ? null : codec.encodeObject(plan.status()), plan.conditions());
+                }
+            });
+            boolean changed = adopted || stored.changed();
+            return new Written(changed ? result.withEffect(STATUS) : result, Optional.empty(), stored.hides(outcome));
+        } catch (ApiException e) {
+            if (e.conflict()) {
+                return Written.of(result.withoutStatus(new End.Stale(e.status())));
+            }
+            var failure = Failure.of(STATUS, e);
+            return PASSING.contains(e.code())
+                    ? Written.of(result.withoutStatus(new End.Failed(failure)))
+                    : refused(attempt, from, outcome, result, failure);
+        } catch (StaleObservationException e) {
+            return Written.of(result.withoutStatus(new End.Stale(String.valueOf(e.getMessage()))));
+        } catch (KubeApi.NoReplyException e) {
+            return Written.of(result.withoutStatus(new End.Failed(Failure.of(STATUS, e))));
+        } catch (RuntimeException e) {
+            scheduler.caught("the status of " + attempt.key(), e);
+            return refused(attempt, from, outcome, result, Failure.of(STATUS, e));
+        }
+    }
+
+    /** Lets a status be written again of which the API server has dropped fields. */
+    public void forgetDroppedFields() {
+        writer.noOpWrites().forget(NoOpWriteCache.Part.STATUS);
+    }
+
+    /** Takes over what a replaced program has written to the resource, and tells whether there was something. */
+    private boolean adoptFields(ReconcileAttempt attempt, JsonObject observed) {
+        if (AdoptedFields.ofResource(observed, writer.replaced()).isEmpty()) {
+            return false;
+        }
+        var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
+        JsonObject current = writer.find(target, Json.uid(observed)).orElseGet(JsonObject::new);
+        var adopted = AdoptedFields.ofResource(current, writer.replaced());
+        if (adopted.isEmpty()) {
+            return false;
+        }
+        adopted.finalizers().stream()
+                .filter(name -> !finalizers.contains(name))
+                .forEach(name -> LOG.warn(
+                        "a finalizer of the former operator blocks deletions unless Controller.finalizer declares it"
+                                + " resource=\"{}\" finalizer={}",
+                        target,
+                        name));
+        var entries = adopted.asPatched(writer.managers().operator(), custom);
+        writer.managedFields(attempt, target, current, entries);
+        return true;
+    }
+
+    private Written refused(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Outcome outcome, ReconcileResult result, Failure why) {
+        var reported = outcome instanceof Outcome.Failed failed
+                ? failed
+                : new Outcome.Failed(why.step(), why.reason(), why.message(), scheduler.now(), 1);
+        Report report = writeWithoutPlan(attempt, Optional.of(from.object()), reported);
+        var after = switch (report) {
+            case WRITTEN -> failed(result, why).withEffect(STATUS);
+            case UNNECESSARY, HIDDEN -> failed(result, why);
+            case REFUSED, FAILED -> result.withoutStatus(new End.Failed(why));
+        };
+        return new Written(after, Optional.of(why), outcome instanceof Outcome.Failed && report.needsEvent());
+    }
+
+    private static ReconcileResult failed(ReconcileResult result, Failure status) {
+        return result.end() instanceof End.Failed ? result : result.withEnd(new End.Failed(status));
+    }
+
+    /** What became of a status write without a plan. */
+    public enum Report {
+        WRITTEN,
+        /** The status says so already, or the resource does not exist. */
+        UNNECESSARY,
+        /** The status has no place for it, or shows the failure of another controller there. */
+        HIDDEN,
+        /** The API server never accepts it, for example because the kind has no status subresource. */
+        REFUSED,
+        FAILED;
+
+        /** Tells whether only an Event can tell the user. */
+        public boolean needsEvent() {
+            return this == HIDDEN || this == REFUSED;
+        }
+    }
+
+    /**
+     * Writes into the condition {@code Reconciled} why there is no plan.
+     *
+     * @param object the resource; empty if it does not exist
+     */
+    public Report writeWithoutPlan(ReconcileAttempt attempt, Optional<JsonObject> object, Outcome.Failed outcome) {
+        if (object.isEmpty() || !open) {
+            return object.isEmpty() ? Report.UNNECESSARY : Report.HIDDEN;
+        }
+        try {
+            Stored stored = store(attempt, object.get(), outcome, status -> {});
+            if (stored.hides(outcome)) {
+                return Report.HIDDEN;
+            }
+            return stored.changed() ? Report.WRITTEN : Report.UNNECESSARY;
+        } catch (ApiException e) {
+            return e.conflict() || PASSING.contains(e.code()) ? Report.FAILED : Report.REFUSED;
+        } catch (KubeApi.NoReplyException | StaleObservationException e) {
+            return Report.FAILED; // the failure itself is in the log
+        }
+    }
+
+    /** Forgets a resource that no longer exists. */
+    public void forget(ResourceKey key) {
+        overwritten.remove(key);
+    }
+
+    /** Merges a report into the status of the observed resource. After a conflict it does so with the current one. */
+    private Stored store(
+            ReconcileAttempt attempt, JsonObject observed, Outcome outcome, Consumer<StatusDocument> plan) {
+        var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
+        String uid = Json.uid(observed);
+        long generation = Json.number(0, observed, "metadata", "generation");
+        JsonObject object = attempt.result(target).orElse(observed);
+        for (int tried = 1; ; tried++) {
+            JsonObject before = Json.object(object, "status");
+            var owners = StatusOwners.of(object, this::isOwn, custom);
+            var document = new StatusDocument(
+                    before,
+                    owners,
+                    type -> owners.ownsCondition(type, reportedTypes::contains),
+                    open,
+                    generation,
+                    scheduler.now());
+            plan.accept(document);
+            complete(document, attempt, object, generation, outcome);
+            JsonObject status = document.json();
+            if (Json.equal(status, before)
+                    || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, object)) {
+                return new Stored(before, false);
+            }
+            try {
+                JsonObject result =
+                        writer.status(attempt, target, object, status, StatusDocument.changedFields(before, status));
+                // an equal failure of this controller changes nothing, so the other manager stays its author
+                foreignFailure(object, generation)
+                        .filter(any -> foreignFailure(result, generation).isEmpty())
+                        .ifPresent(failure -> overwritten.put(target.key(), failure));
+                return new Stored(Json.object(result, "status"), true);
+            } catch (ApiException e) {
+                // if another resource has taken the name, the UID is not the one that the patch tests for
+                if (!e.notFound() && !e.conflict() && e.code() != UNPROCESSABLE) {
+                    throw e;
+                }
+                Optional<JsonObject> current = e.notFound() ? Optional.empty() : writer.find(target, uid);
+                if (current.isEmpty()) {
+                    // The cache is behind. Children of a resource that no longer exists are garbage-collected, and
+                    // would
+                    // be created again from this observation.
+                    writer.gone(attempt, target, uid);
+                    throw new StaleObservationException(target.key() + " no longer exists: " + e.getMessage());
+                }
+                if (!e.conflict() || tried == ATTEMPTS) {
+                    throw e;
+                }
+                object = current.get();
+                if (overwrites(before, status, Json.object(object, "status"))) {
+                    writer.unknown(attempt, target);
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Tells whether another client has just changed a field that the report changes, too. The plan may have been made from its
+     * former value, as where several controllers share a list.
+     */
+    private static boolean overwrites(JsonObject before, JsonObject reported, JsonObject current) {
+        List<String> theirs = StatusDocument.changedFields(before, current);
+        return StatusDocument.changedFields(before, reported).stream()
+                .anyMatch(name ->
+                        !name.equals("conditions") && !name.equals("observedGeneration") && theirs.contains(name));
+    }
+
+    /** What no present controller has written is any controller's to remove: the one that reports it writes it again. */
+    private boolean isOwn(String manager) {
+        return manager.equals(writer.statusManager())
+                || (writer.managers().ours(manager) && !writer.managers().writesStatus(manager));
+    }
+
+    /** Adds what the library knows to what the plan has reported. */
+    private void complete(
+            StatusDocument document, ReconcileAttempt attempt, JsonObject object, long generation, Outcome outcome) {
+        if (reportedTypes.size() < MOST_TYPES) {
+            reportedTypes.addAll(document.types());
+        }
+        if (custom) {
+            document.doubtReady(
+                    isHarmless(outcome) ? new Outcome.Done() : outcome,
+                    () -> open ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
+        }
+        if (!open) {
+            return;
+        }
+        // A controller of this operator ends its own failure. Another manager may be gone, as after a restore from a
+        // backup:
+        // its failure counts once it has written it a second time.
+        boolean yields = foreignFailure(object, generation)
+                .filter(failure -> failure.equals(overwritten.get(attempt.key()))
+                        || StatusOwners.authorOf(object, Condition.RECONCILED)
+                                .filter(writer.managers()::writesStatus)
+                                .isPresent())
+                .isPresent();
+        if (yields) {
+            document.keep(Condition.RECONCILED);
+        } else {
+            document.report(StatusDocument.reconciled(outcome));
+        }
+    }
+
+    private boolean isHarmless(Outcome outcome) {
+        try {
+            return outcome instanceof Outcome.Failed failed
+                    && !Failure.countsOthers(failed.message())
+                    && readyDespite.test(failed);
+        } catch (RuntimeException e) {
+            LOG.warn("the test of ControllerOptions.readyDespite has thrown an exception", e);
+            return false; // the status must still show the failure of the step
+        }
+    }
+
+    /** The generation and reason of a failure that another manager reports for this generation. */
+    private Optional<String> foreignFailure(JsonObject object, long generation) {
+        return StatusDocument.condition(Json.object(object, "status"), Condition.RECONCILED)
+                .filter(condition -> Json.text(condition, "status").equals(Condition.Status.FALSE.text())
+                        && Json.number(0, condition, "observedGeneration") == generation)
+                .filter(condition -> StatusOwners.authorOf(object, Condition.RECONCILED)
+                        .filter(author -> !author.equals(writer.statusManager()))
+                        .isPresent())
+                .map(condition -> generation + " " + Json.text(condition, "reason"));
+    }
+}

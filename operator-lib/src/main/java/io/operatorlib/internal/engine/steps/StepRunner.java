@@ -1,0 +1,257 @@
+package io.operatorlib.internal.engine.steps;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.DeletionPropagation;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Step;
+import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.markers.DryRunCreation;
+import io.operatorlib.internal.engine.objects.ObjectWriter;
+import io.operatorlib.internal.engine.objects.VerifiedApplies;
+import io.operatorlib.internal.engine.objects.WorkloadApplier;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.secrets.SecretGenerator;
+import io.operatorlib.internal.engine.secrets.SuppliedSecrets;
+import io.operatorlib.internal.engine.write.DesiredObject;
+import io.operatorlib.internal.engine.write.NoOpWriteCache;
+import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Fingerprint;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.spi.Scheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Carries out one step of a plan, unless it would change nothing.
+ *
+ * <p><b>Guarantees.</b> An object of a kind that the API server does not serve does not exist, so that its deletion succeeds.
+ * Deletes and patches name the UID of the observed object, so they cannot reach a successor of its name.
+ */
+public final class StepRunner<S, T> {
+    private final List<RegisteredHandler<S, T>> handlers;
+    private final Codec codec;
+    private final ObjectWriter objects;
+    private final Writer writer;
+    private final Patcher patcher;
+    private final VerifiedApplies verified;
+    private final SecretGenerator<S, T> secrets;
+    private final WorkloadApplier<S, T> workloads;
+
+    public StepRunner(
+            Controller<S, T> controller,
+            Codec codec,
+            ObjectWriter objects,
+            VerifiedApplies verified,
+            Scheduler scheduler,
+            Defaults defaults) {
+        this.handlers = DeprecatedTypes.handlersOf(controller);
+        this.codec = codec;
+        this.objects = objects;
+        this.writer = objects.writer();
+        this.verified = verified;
+        this.patcher = new Patcher(objects, writer, codec);
+        this.secrets = new SecretGenerator<>(controller, objects, scheduler::random, defaults);
+        this.workloads = new WorkloadApplier<>(objects, writer, scheduler);
+    }
+
+    public ObjectWriter objects() {
+        return objects;
+    }
+
+    /**
+     * Carries out a step, and tells whether it changed something.
+     *
+     * @throws StaleObservationException if the cluster has changed since the observation
+     * @throws Exception if it failed
+     */
+    public boolean run(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) throws Exception {
+        if (step instanceof Step.Apply apply && !WorkloadApplier.isJob(apply.object())) {
+            return prepareApply(attempt, apply, plan, from)
+                    .map(BooleanSupplier::getAsBoolean)
+                    .orElse(false);
+        }
+        secrets.checkVolumes(attempt, step, plan, from);
+        if (step instanceof Step.Create create) {
+            return createOnce(attempt, create.object(), from);
+        }
+        if (step instanceof Step.Apply job) {
+            return workloads.run(attempt, job.object(), from);
+        }
+        if (step instanceof Step.ApplyWorkload apply) {
+            return workloads.apply(attempt, apply, from);
+        }
+        if (step instanceof Step.Generate generate) {
+            return secrets.generate(attempt, generate.secret(), plan, from);
+        }
+        if (step instanceof Step.Remember remember) {
+            return objects.remember(attempt, remember.key(), remember.value(), from);
+        }
+        if (step instanceof Step.Patch patch) {
+            return patcher.patch(attempt, patch.target(), patch.patch(), false, from);
+        }
+        if (step instanceof Step.PatchItems patch) {
+            return patcher.patch(attempt, patch.target(), patch.patch(), true, from);
+        }
+        if (step instanceof Step.Delete delete) {
+            return delete(attempt, delete, DeletionPropagation.BACKGROUND, plan, from);
+        }
+        if (step instanceof Step.DeleteWithPropagation delete) {
+            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation(), plan, from);
+        }
+        ExternalAction action = DeprecatedTypes.actionOf((Step.Perform) step);
+        if (action instanceof DryRunCreation tried) {
+            tryCreation(attempt, tried, from);
+            return false;
+        }
+        return perform(attempt, action, from);
+    }
+
+    /**
+     * Begins an apply.
+     *
+     * @return the rest, which writes no other object and tells whether it changed something; empty if nothing is left to do
+     */
+    public Optional<BooleanSupplier> prepareApply(
+            ReconcileAttempt attempt, Step.Apply step, List<Step> plan, Snapshot<S, T> from) {
+        secrets.checkVolumes(attempt, step, plan, from);
+        DesiredObject desired = objects.desired(step.object(), from);
+        ObjectRef target = desired.target();
+        long wanted = Fingerprint.of(desired.json());
+        if (verified.confirm(attempt, target, wanted)) {
+            writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.APPLIED);
+            return Optional.empty();
+        }
+        return Optional.of(() -> {
+            Optional<JsonObject> live = objects.live(attempt, target);
+            DesiredObject safe = secrets.keys().protect(attempt, desired, live, plan, from);
+            boolean changed = objects.apply(attempt, step.object(), safe, live, from);
+            attempt.result(target)
+                    .or(() -> live)
+                    .ifPresent(now -> verified.record(attempt, target, wanted, now, from.meta()));
+            return changed;
+        });
+    }
+
+    /** Tells whether an apply would change nothing. */
+    public boolean isApplied(
+            ReconcileAttempt attempt, KubernetesObject object, boolean autoscaled, Snapshot<S, T> from) {
+        DesiredObject desired = objects.desired(object, from);
+        Optional<JsonObject> live = objects.live(attempt, desired.target()).filter(found -> !Json.deleting(found));
+        return live.isPresent()
+                && objects.isApplied(
+                        autoscaled ? workloads.withPresentReplicas(desired, live, Optional.empty()) : desired,
+                        live.get(),
+                        from.meta());
+    }
+
+    /** A cleanup is planned again while it waits for its Jobs, so it must recognize the children that it has created. */
+    private boolean createOnce(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
+        DesiredObject desired = objects.desired(object, from);
+        boolean done = desired.markCleanup(from)
+                && objects.live(attempt, desired.target())
+                        .filter(live -> DesiredObject.isFromCleanup(live, from))
+                        .isPresent();
+        return !done && objects.create(attempt, object, desired, from);
+    }
+
+    public SecretGenerator<S, T> secrets() {
+        return secrets;
+    }
+
+    /** See {@link io.operatorlib.Plan#dryRun}. */
+    private void tryCreation(ReconcileAttempt attempt, DryRunCreation tried, Snapshot<S, T> from) {
+        KubernetesObject object = tried.object();
+        DesiredObject desired = objects.desired(object, from);
+        try {
+            writer.complete(attempt, object, desired.target(), desired.json(), Optional.empty());
+            writer.tryCreation(desired.target(), desired.json(), tried.withinQuota());
+        } catch (ApiException e) {
+            throw ObjectWriter.served(desired.target(), e);
+        }
+    }
+
+    private boolean delete(
+            ReconcileAttempt attempt,
+            Step.Delete step,
+            DeletionPropagation propagation,
+            List<Step> plan,
+            Snapshot<S, T> from) {
+        Optional<ObjectRef> known = objects.targets().target(step.target());
+        if (known.isEmpty()) {
+            return false;
+        }
+        ObjectRef target = known.get();
+        String uid = step.target().uid();
+        Optional<StoredObject> cached = objects.caches()
+                .find(target.kind())
+                .flatMap(cache ->
+                        cache.get(target.key()).filter(StoredObject::deleting).flatMap(cache::withContent));
+        if (cached.isPresent()
+                && cached.get().uid().equals(uid)
+                && goingAsSoon(cached.get().json(), step)) {
+            return false;
+        }
+        var supplied = new SuppliedSecrets(objects, writer);
+        if (supplied.include(attempt, target, uid, from)) {
+            return supplied.spare(attempt, target, plan, from);
+        }
+        secrets.keys().retire(attempt, target, from);
+        var options = DeleteOptions.DEFAULT
+                .uid(uid)
+                .resourceVersion(step.resourceVersion())
+                .grace(step.grace())
+                .propagation(propagation); // by default the API server would orphan the pods of a Job
+        try {
+            writer.delete(attempt, target, options, uid);
+        } catch (ApiException e) {
+            if (e.kindNotServed() && writer.client().absent(target.kind())) {
+                return false;
+            }
+            if (!e.conflict()) {
+                throw e;
+            }
+            if (step.resourceVersion() != null) {
+                throw new StaleObservationException(e.status());
+            }
+            // another object has the name: the one that was meant does not exist any more
+            writer.gone(attempt, target, uid);
+        }
+        return true;
+    }
+
+    private static boolean goingAsSoon(JsonObject live, Step.Delete step) {
+        if (!Json.deleting(live)) {
+            return false;
+        }
+        long current = Json.number(0, live, "metadata", "deletionGracePeriodSeconds");
+        return step.grace() == null || step.grace().toSeconds() >= current;
+    }
+
+    private boolean perform(ReconcileAttempt attempt, ExternalAction action, Snapshot<S, T> from) throws Exception {
+        for (RegisteredHandler<S, T> registered : handlers) {
+            if (registered.accepts(action)) {
+                attempt.allow(registered.deadline());
+                try (var running = new RunningAction(attempt, writer, codec, from.meta())) {
+                    registered.handler().handle(action, from.seen(), running);
+                } finally {
+                    attempt.allowAgain();
+                }
+                return true;
+            }
+        }
+        throw new IllegalStateException("no handler is registered for "
+                + DeprecatedTypes.classOf(action).getSimpleName() + ": add .handles(...)");
+    }
+}

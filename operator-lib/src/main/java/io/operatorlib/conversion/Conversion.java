@@ -2,11 +2,16 @@ package io.operatorlib.conversion;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.TypeSchemas;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -29,13 +34,15 @@ import java.util.function.UnaryOperator;
  */
 public final class Conversion<S, T> {
     private final Kind<S, T> hub;
+    private final Crd crd;
     private final SchemaNode schema;
     private final List<Spoke> spokes;
     private final String annotation;
     private final Converter converter;
 
-    private Conversion(Kind<S, T> hub, SchemaNode schema, List<Spoke> spokes, String annotation) {
+    private Conversion(Kind<S, T> hub, Crd crd, SchemaNode schema, List<Spoke> spokes, String annotation) {
         this.hub = hub;
+        this.crd = crd;
         this.schema = schema;
         this.spokes = List.copyOf(spokes);
         this.annotation = annotation;
@@ -44,15 +51,25 @@ public final class Conversion<S, T> {
 
     /** A kind at the version that all others are converted to and from. */
     public static <S, T> Conversion<S, T> hub(Kind<S, T> kind) {
-        return new Conversion<>(kind, SchemaNode.ofHub(kind), List.of(), kind.group() + "/conversion-data");
+        return hub(kind, Crd.hub(kind));
+    }
+
+    /**
+     * The same for a CRD {@linkplain Crd#fromManifest(String, Kind) from a manifest}. The keys of lists, the required fields and the
+     * defaults of each version are those of the manifest, so the types need no schema.
+     *
+     * @throws IllegalArgumentException if the kind, or a spoke that is added later, is no version of the manifest
+     */
+    public static <S, T> Conversion<S, T> hub(Kind<S, T> kind, Crd crd) {
+        return new Conversion<>(kind, crd, SchemaNode.of(crd, kind), List.of(), kind.group() + "/conversion-data");
     }
 
     /** Adds a version with the same status type as the hub. */
     public <A> Conversion<S, T> spoke(Kind<A, T> kind, Function<A, S> toHub, Function<S, A> fromHub) {
         return with(
                 kind,
-                Spoke.member("spec", kind.spec(), hub.spec(), toHub),
-                Spoke.member("spec", hub.spec(), kind.spec(), fromHub));
+                adapt("spec", kind, kind.spec(), hub.spec(), toHub),
+                adapt("spec", hub, hub.spec(), kind.spec(), fromHub));
     }
 
     /** Adds a version with a status type of its own. */
@@ -62,10 +79,10 @@ public final class Conversion<S, T> {
             Function<S, A> fromHub,
             Function<B, T> statusToHub,
             Function<T, B> statusFromHub) {
-        var specUp = Spoke.member("spec", kind.spec(), hub.spec(), toHub);
-        var specDown = Spoke.member("spec", hub.spec(), kind.spec(), fromHub);
-        var statusUp = Spoke.member("status", kind.status(), hub.status(), statusToHub);
-        var statusDown = Spoke.member("status", hub.status(), kind.status(), statusFromHub);
+        var specUp = adapt("spec", kind, kind.spec(), hub.spec(), toHub);
+        var specDown = adapt("spec", hub, hub.spec(), kind.spec(), fromHub);
+        var statusUp = adapt("status", kind, kind.status(), hub.status(), statusToHub);
+        var statusDown = adapt("status", hub, hub.status(), kind.status(), statusFromHub);
         return with(kind, body -> statusUp.apply(specUp.apply(body)), body -> statusDown.apply(specDown.apply(body)));
     }
 
@@ -90,18 +107,42 @@ public final class Conversion<S, T> {
         return untypedSpoke(kind, toHub, fromHub);
     }
 
+    private UnaryOperator<JsonObject> adapt(
+            String member, Kind<?, ?> source, Type from, Type to, Function<?, ?> function) {
+        SchemaNode argument = crd.isGenerated()
+                ? new SchemaNode(
+                        from == Void.class
+                                ? new JsonObject()
+                                : TypeSchemas.ofWrittenValues().of(from, member))
+                : SchemaNode.of(crd, source).member(member);
+        return Spoke.member(member, new TypedFunction(member, argument, from, to, function));
+    }
+
+    /**
+     * The CRD in JSON, if the schemas come from a manifest.
+     *
+     * @hidden
+     */
+    public Optional<String> manifest() {
+        return crd.isGenerated() ? Optional.empty() : Optional.of(crd.json());
+    }
+
     private Conversion<S, T> with(Kind<?, ?> kind, UnaryOperator<JsonObject> toHub, UnaryOperator<JsonObject> fromHub) {
         if (versions().contains(kind.version())) {
             throw new IllegalArgumentException(kind + " was added twice");
         }
         var all = new ArrayList<>(spokes);
-        all.add(new Spoke(kind, SchemaNode.ofSpoke(hub, kind), toHub, fromHub));
-        return new Conversion<>(hub, schema, all, annotation);
+        all.add(new Spoke(
+                kind,
+                SchemaNode.of(crd.isGenerated() ? Crd.hub(hub).spoke(CrdVersion.of(kind)) : crd, kind),
+                toHub,
+                fromHub));
+        return new Conversion<>(hub, crd, schema, all, annotation);
     }
 
     /** Sets the annotation for fields that a version cannot express. The default is {@code <group>/conversion-data}. */
     public Conversion<S, T> keepUnconvertible(String otherAnnotation) {
-        return new Conversion<>(hub, schema, spokes, otherAnnotation);
+        return new Conversion<>(hub, crd, schema, spokes, otherAnnotation);
     }
 
     /** The kind at the version that all others are converted to and from. */

@@ -5,8 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.schema.CrdManifest;
 import java.util.List;
 
 /**
@@ -17,20 +18,15 @@ import java.util.List;
 record SchemaNode(JsonObject schema) {
     private static final SchemaNode UNKNOWN = new SchemaNode(new JsonObject());
 
-    /** The schema of a whole object at the hub's version. */
-    static SchemaNode ofHub(Kind<?, ?> kind) {
-        return of(Crd.hub(kind), 0);
-    }
-
-    /** The schema of a whole object at another version. */
-    static SchemaNode ofSpoke(Kind<?, ?> hub, Kind<?, ?> kind) {
-        return of(Crd.hub(hub).spoke(CrdVersion.of(kind)), 1);
-    }
-
-    private static SchemaNode of(Crd crd, int version) {
-        JsonObject tree =
-                Json.objects(Json.parse(crd.json()), "spec", "versions").get(version);
-        return new SchemaNode(Json.object(tree, "schema", "openAPIV3Schema"));
+    /** The schema of a whole object in one version of a CRD. */
+    static SchemaNode of(Crd crd, Kind<?, ?> kind) {
+        var manifest = new CrdManifest(Json.parse(crd.json()));
+        if (crd.versions().stream()
+                .noneMatch(version -> KindRef.of(version.kind()).equals(KindRef.of(kind)))) {
+            throw new IllegalArgumentException(
+                    kind + " is not a version of the CRD " + crd.name() + ", which has " + manifest.versions());
+        }
+        return new SchemaNode(manifest.schema(kind.version()));
     }
 
     SchemaNode member(String name) {

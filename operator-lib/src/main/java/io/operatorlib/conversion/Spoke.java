@@ -5,9 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
-import java.lang.reflect.Type;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,8 +24,7 @@ record Spoke(Kind<?, ?> kind, SchemaNode schema, UnaryOperator<JsonObject> toHub
     }
 
     /** Adapts a function on one typed member. Other members, and objects without that member, pass unchanged. */
-    static <A, B> UnaryOperator<JsonObject> member(String name, Type from, Type to, Function<A, B> function) {
-        var typed = new TypedFunction(name, from, to, function);
+    static UnaryOperator<JsonObject> member(String name, TypedFunction typed) {
         return body -> {
             JsonElement value = Json.at(body, name);
             if (value == null) {

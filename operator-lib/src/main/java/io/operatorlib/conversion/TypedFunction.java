@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.schema.TypeSchemas;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,14 +32,11 @@ final class TypedFunction implements UnaryOperator<JsonElement> {
     private final SchemaNode schema;
     private final UnaryOperator<JsonElement> function;
 
-    /** Adapts a function on the member with this name. */
+    /** Adapts a function on the member with this name. It changes the schema, which is that of the argument. */
     @SuppressWarnings("unchecked") // the function was declared with the types of the kinds
-    <A, B> TypedFunction(String name, Type from, Type to, Function<A, B> typed) {
+    <A, B> TypedFunction(String name, SchemaNode schema, Type from, Type to, Function<A, B> typed) {
         this.name = name;
-        this.schema = new SchemaNode(
-                from == Void.class
-                        ? new JsonObject()
-                        : TypeSchemas.ofWrittenValues().of(from, name));
+        this.schema = schema;
         exemptKeys(schema.schema());
         this.function = value -> {
             Object result = typed.apply((A) Codec.SHARED.decode(from, value, name));

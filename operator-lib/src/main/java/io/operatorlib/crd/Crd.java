@@ -9,11 +9,15 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.schema.KindSchema;
+import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.internal.yaml.YamlWriter;
+import java.io.IOException;
+import java.net.URL;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The schema is generated from the kind's types, which are records, beans, Immutables values or client-java's model classes,
  * and from the annotations of this package. The status subresource is always on. The status has {@code conditions} and
- * {@code observedGeneration} even if its type does not name them.
+ * {@code observedGeneration} even if its type does not name them. To keep a CRD that you already publish, use
+ * {@link #fromManifest(URL, Kind)} instead.
  */
 public final class Crd {
     /** The annotation with the release of the operator that wrote the CRD. */
@@ -48,7 +53,7 @@ public final class Crd {
     /**
      * The CRD of a kind, in whose version objects are stored.
      *
-     * @throws IllegalArgumentException if a field has a type or a default without a schema; the message names the field
+     * @throws IllegalArgumentException if a field has a type or a default without a schema; the message names each such field
      *     and what to use instead
      */
     public static Crd hub(Kind<?, ?> kind) {
@@ -65,7 +70,56 @@ public final class Crd {
         return new Crd(version, ImmutableCrdSettings.of());
     }
 
+    /**
+     * The CRD in a file of your own, in YAML or JSON. No schema is generated, and nothing is added to those in the file.
+     *
+     * <pre>{@code
+     * static final Crd CRD = Crd.fromManifest(ShopOperator.class.getResource("/crds.yaml"), SHOP).revision(1);
+     * }</pre>
+     *
+     * <p>The file states the versions, names, columns, rules and defaults, so the methods that set those throw an
+     * {@link IllegalStateException}.
+     *
+     * @param resource a file in UTF-8, UTF-16 or UTF-32, usually on the class path; its other documents are ignored
+     * @param hub the kind at the file's storage version
+     * @throws IllegalArgumentException if the file is missing or malformed, or has no CRD that stores this kind
+     */
+    public static Crd fromManifest(@Nullable URL resource, Kind<?, ?> hub) {
+        if (resource == null) {
+            throw new IllegalArgumentException(
+                    "the manifest of " + hub
+                            + " is not on the class path: put it into src/main/resources, and begin its name with a slash in Class.getResource");
+        }
+        try (var in = resource.openStream()) {
+            return fromManifest(YamlReader.text(in), hub);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalArgumentException("cannot use " + resource + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #fromManifest(URL, Kind)}, for the text of the file. */
+    public static Crd fromManifest(String text, Kind<?, ?> hub) {
+        return new Crd(CrdVersion.of(hub), GivenManifest.parse(text, hub).readSettings());
+    }
+
+    /**
+     * Tells whether the schemas are generated from the types of the kinds.
+     *
+     * @hidden
+     */
+    public boolean isGenerated() {
+        return settings.given().isEmpty();
+    }
+
+    private void requireGenerated() {
+        if (!isGenerated()) {
+            throw new IllegalStateException(
+                    "the CRD " + name() + " comes from a manifest: make this change in that file");
+        }
+    }
+
     private Crd with(CrdVersion otherHub) {
+        requireGenerated();
         return new Crd(otherHub, settings);
     }
 
@@ -81,6 +135,7 @@ public final class Crd {
      * @throws IllegalArgumentException if the version belongs to another kind, or was added already
      */
     public Crd spoke(CrdVersion version) {
+        requireGenerated();
         Kind<?, ?> kind = version.kind();
         if (!(kind.plural() + "." + kind.group()).equals(name())
                 || !kind.kind().equals(kind().kind())
@@ -226,16 +281,19 @@ public final class Crd {
      * operator. Reconcilers see no status until then. It applies to the stored version.
      */
     public Crd defaultStatus() {
+        requireGenerated();
         return with(settings.withDefaultStatus(true));
     }
 
     /** Sets further names that kubectl accepts, for example {@code po} for pods. */
     public Crd shortNames(String... shortNames) {
+        requireGenerated();
         return with(settings.withShortNames(List.of(shortNames)));
     }
 
     /** Sets the categories that kubectl lists the kind in, for example {@code all}. */
     public Crd categories(String... categories) {
+        requireGenerated();
         return with(settings.withCategories(List.of(categories)));
     }
 
@@ -330,7 +388,7 @@ public final class Crd {
 
     /** This CRD with the Java names that the live one has in place of Jackson's, because values are stored under them. */
     Crd withNamesOf(LiveCrd live) {
-        if (versions().stream().noneMatch(version -> InstalledSchema.decidesNames(version.kind()))) {
+        if (!isGenerated() || versions().stream().noneMatch(version -> InstalledSchema.decidesNames(version.kind()))) {
             return this;
         }
         var spokes = settings.spokes().stream().map(spoke -> spoke.withNamesOf(live));
@@ -339,6 +397,9 @@ public final class Crd {
 
     /** This CRD with the conditions of a hub in each spoke that has them in the live one, so that a rollback can write a status. */
     Crd withConditionsOf(LiveCrd live) {
+        if (!isGenerated()) {
+            return this;
+        }
         var installed = new CrdManifest(live.json());
         var own = new CrdManifest(tree());
         List<CrdVersion> spokes = settings.spokes().stream()
@@ -384,13 +445,27 @@ public final class Crd {
     }
 
     private JsonObject derived() {
-        var metadata = new JsonObject();
-        metadata.addProperty("name", name());
-        var annotations = new JsonObject();
+        JsonObject manifest =
+                settings.given().map(given -> given.copyServing(this::serves)).orElseGet(this::generate);
+        annotate(Json.object(manifest, "metadata"));
+        settings.conversion().ifPresent(webhook -> Json.object(manifest, "spec").add("conversion", webhook.tree()));
+        return manifest;
+    }
+
+    private void annotate(JsonObject metadata) {
+        JsonObject annotations = Json.object(metadata, "annotations");
         settings.release().ifPresent(of -> annotations.addProperty(RELEASE, of.text()));
         if (settings.revision() != SchemaRevision.NONE) {
             annotations.addProperty(SchemaRevision.ANNOTATION, String.valueOf(settings.revision()));
-            annotations.addProperty("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
+            // a given manifest may have further options, such as ServerSideApply=true
+            String argo = "argocd.argoproj.io/sync-options";
+            annotations.addProperty(
+                    argo,
+                    Stream.of((Json.text(annotations, argo) + ",Prune=false,Delete=false").split(",", -1))
+                            .map(String::strip)
+                            .filter(option -> !option.isEmpty())
+                            .distinct()
+                            .collect(Collectors.joining(",")));
             annotations.addProperty("kustomize.toolkit.fluxcd.io/prune", "disabled");
             annotations.addProperty("helm.sh/resource-policy", "keep");
         }
@@ -400,6 +475,11 @@ public final class Crd {
         if (!annotations.isEmpty()) {
             metadata.add("annotations", annotations);
         }
+    }
+
+    private JsonObject generate() {
+        var metadata = new JsonObject();
+        metadata.addProperty("name", name());
         var manifest = new JsonObject();
         manifest.addProperty("apiVersion", "apiextensions.k8s.io/v1");
         manifest.addProperty("kind", "CustomResourceDefinition");
@@ -422,7 +502,6 @@ public final class Crd {
         spec.add("names", names());
         spec.addProperty("scope", kind().namespaced() ? "Namespaced" : "Cluster");
         spec.add("versions", versions);
-        settings.conversion().ifPresent(webhook -> spec.add("conversion", webhook.tree()));
         return spec;
     }
 

@@ -2,7 +2,10 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdFiles;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.ForeignSchemas;
 import io.operatorlib.internal.schema.StorageDiff;
@@ -10,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -36,28 +40,55 @@ public record CrdCompatibility(List<CrdChange> changes) {
      * <p>A {@code Crd} does not tell whether its operator has a conversion, so a field that a new hub would lose without one is
      * risky here. It is breaking between two manifests, in {@code CrdRevisions} of the test kit, and at the start.
      *
-     * @param before a manifest in JSON, for example what {@link Crd#json} returned in that release
+     * @param before a manifest in YAML or JSON, for example what {@link Crd#json} returned in that release
      */
     public static CrdCompatibility between(String before, Crd after) {
-        return new CrdCompatibility(between(Json.parse(before), after).changes().stream()
-                .map(change -> StorageDiff.needsConversion(change)
-                        ? new CrdChange(Impact.RISKY, change.where(), change.what())
-                        : change)
-                .toList());
+        return new CrdCompatibility(
+                between(
+                                parseJson(before)
+                                        .orElseGet(() -> CrdFiles.find(before, after.name())
+                                                .json()),
+                                after)
+                        .changes()
+                        .stream()
+                        .map(change -> StorageDiff.needsConversion(change)
+                                ? new CrdChange(Impact.RISKY, change.where(), change.what())
+                                : change)
+                        .toList());
     }
 
     /**
-     * Compares two manifests in JSON.
+     * Compares two manifests in YAML or JSON, each with one CRD. {@code CrdCheck} of the test kit compares files and folders.
      *
      * @param before if it has a status, the versions in which objects are stored are read from it
      */
     public static CrdCompatibility between(String before, String after) {
-        return between(Json.parse(before), Json.parse(after));
+        return between(parseOne(before), parseOne(after));
+    }
+
+    private static JsonObject parseOne(String text) {
+        return parseJson(text).orElseGet(() -> {
+            List<CrdManifest> all = CrdFiles.parse(text);
+            if (all.size() != 1) {
+                throw new IllegalArgumentException("expected a manifest with one CRD, but it has " + all.size()
+                        + ": CrdCheck of the test kit compares files with several CRDs");
+            }
+            return all.get(0).json();
+        });
+    }
+
+    /** A single JSON object is taken as it is, because it may be a part of a CRD, or an item of a list without its kind. */
+    private static Optional<JsonObject> parseJson(String text) {
+        try {
+            return Optional.of(Json.parse(text)).filter(object -> !object.has("items"));
+        } catch (CodecException notJson) {
+            return Optional.empty();
+        }
     }
 
     static CrdCompatibility between(JsonObject before, Crd after) {
         CrdCompatibility all = between(before, after.tree());
-        if (all.unchanged()) {
+        if (all.unchanged() || !after.isGenerated()) {
             return all;
         }
         Set<String> former = after.versions().stream()

@@ -8,6 +8,9 @@ import org.immutables.value.Value;
 /** The configured values of a {@link Crd}. */
 @Value.Immutable(builder = false, singleton = true)
 abstract class CrdSettings {
+    /** Empty if the manifest is generated from the types. */
+    abstract Optional<GivenManifest> given();
+
     abstract List<CrdVersion> spokes();
 
     abstract List<String> shortNames();

@@ -42,14 +42,22 @@ record LiveCrd(JsonObject json) {
                         .isPresent();
     }
 
-    /** Tells whether the revision or the release is missing, or older than that of the given CRD. */
+    /** Tells whether the revision or the release is missing, or older than that of the given CRD, or if other metadata of its file is missing. */
     boolean needsAnnotations(Crd crd) {
         return SchemaRevision.of(json) < crd.schemaRevision()
+                || (!crd.isGenerated() && lacksMetadataOf(crd.tree()))
                 || crd.release()
                         .filter(ours -> release()
                                 .filter(known -> known.compareTo(ours) >= 0)
                                 .isEmpty())
                         .isPresent();
+    }
+
+    private boolean lacksMetadataOf(JsonObject desired) {
+        return Stream.of("labels", "annotations")
+                .anyMatch(part -> !Json.object(json, "metadata", part)
+                        .entrySet()
+                        .containsAll(Json.object(desired, "metadata", part).entrySet()));
     }
 
     /**

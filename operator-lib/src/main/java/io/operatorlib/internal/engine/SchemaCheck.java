@@ -119,10 +119,18 @@ final class SchemaCheck {
 
     private boolean hasStatusFields(Kind<?, ?> kind) {
         try {
-            return readSchema(kind, true).findMissingStatusFields().isEmpty();
+            return findMissingStatusFields(kind, readSchema(kind, true)).isEmpty();
         } catch (ApiException | KubeApi.NoReplyException e) {
             return false; // the next round asks again
         }
+    }
+
+    private List<String> findMissingStatusFields(Kind<?, ?> kind, InstalledSchema installed) {
+        return registration.crds().stream()
+                .filter(own -> own.name().equals(crdName(kind)) && !own.isGenerated())
+                .findFirst()
+                .map(own -> installed.findMissingStatusFields(InstalledSchema.inCrd(kind, Json.parse(own.json()))))
+                .orElseGet(installed::findMissingStatusFields);
     }
 
     private JavaNames check() throws MissingFieldsException {
@@ -139,7 +147,7 @@ final class SchemaCheck {
                 continue;
             }
             InstalledSchema schema = readSchema(kind, crd.isPresent());
-            List<String> missing = mayLackFields ? schema.findMissingStatusFields() : List.of();
+            List<String> missing = mayLackFields ? findMissingStatusFields(kind, schema) : List.of();
             if (!missing.isEmpty() && outdated.add(kind)) {
                 LOG.warn(
                         "the installed CRD lacks fields, and the API server drops them from each write: apply the CRD of this release kind={} fields={}",

@@ -13,6 +13,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,10 +96,11 @@ public final class JacksonCheck {
      * @throws IllegalArgumentException if Jackson would give it another form than its fields have
      */
     public static void checkBean(Class<?> bean) {
-        Consumer<String> refuse = problem -> {
-            throw new IllegalArgumentException(problem);
-        };
-        new JacksonCheck(refuse, false).visitBean(bean);
+        var found = new LinkedHashSet<String>();
+        new JacksonCheck(found::add, false).visitBean(bean);
+        if (!found.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", found));
+        }
     }
 
     private void visitBean(Class<?> bean) {

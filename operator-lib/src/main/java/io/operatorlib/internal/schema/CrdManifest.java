@@ -7,6 +7,10 @@ import java.util.List;
 
 /** What the manifest of a CRD says about its versions. */
 public record CrdManifest(JsonObject json) {
+    public String name() {
+        return Json.text(json, "metadata", "name");
+    }
+
     public List<String> versions() {
         return Json.objects(json, "spec", "versions").stream()
                 .map(version -> Json.text(version, "name"))

@@ -7,6 +7,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,7 +65,9 @@ public final class DefinitionDiff {
         }
         for (String name : List.of("singular", "listKind")) {
             String next = Json.text(now, name);
-            if (!next.isEmpty() && !next.equals(Json.text(old, name))) {
+            String kind = Json.text(old, "kind");
+            String byDefault = name.equals("singular") ? kind.toLowerCase(Locale.ROOT) : kind + "List";
+            if (!next.isEmpty() && !next.equals(old.has(name) ? Json.text(old, name) : byDefault)) {
                 add(Impact.RISKY, "names." + name, ValueDiff.changed(Json.at(old, name), Json.at(now, name)));
             }
         }

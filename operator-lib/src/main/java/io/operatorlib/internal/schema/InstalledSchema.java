@@ -91,6 +91,17 @@ public final class InstalledSchema {
                 .toList();
     }
 
+    /** The fields of the status that another schema has, and that the API server would drop. */
+    public List<String> findMissingStatusFields(InstalledSchema wanted) {
+        return wanted.byPath.entrySet().stream()
+                .filter(parent -> parent.getKey().startsWith("status") && prunes(parent.getKey()))
+                .flatMap(parent -> Json.object(parent.getValue(), "properties").keySet().stream()
+                        .map(name -> parent.getKey() + "." + name))
+                .filter(path -> !byPath.containsKey(path) && !dropped.covers("." + path))
+                .sorted()
+                .toList();
+    }
+
     private boolean prunes(String path) {
         JsonObject schema = byPath.get(path);
         return schema != null && !Json.flag(schema, TypeLimits.PRESERVING) && !schema.has("additionalProperties");

@@ -21,7 +21,11 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
 
     /** The schema, with a description and rules over the whole object. */
     public JsonObject tree(String description, List<SchemaRule> rules, JavaNames names) {
-        return tree(description, rules, new TypeSchemas(names), true);
+        try {
+            return tree(description, rules, new TypeSchemas(names), true);
+        } catch (IllegalArgumentException first) {
+            throw SchemaProblems.describeAll(kind, names, first);
+        }
     }
 
     /** The schema of the objects that the codec writes: see {@link TypeSchemas#ofWrittenValues}. */

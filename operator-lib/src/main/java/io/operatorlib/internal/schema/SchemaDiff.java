@@ -159,9 +159,18 @@ public final class SchemaDiff {
         return keyword.equals("anyOf") && Json.flag(schema, QuantitySchemas.INT_OR_STRING) ? null : schema.get(keyword);
     }
 
+    /** A free-form object has two spellings: the flag on the object, and a map whose values have only that flag. */
+    private static boolean keepsUnknown(JsonObject schema) {
+        JsonObject values = Json.object(schema, "additionalProperties");
+        return Json.flag(schema, TypeLimits.PRESERVING)
+                || (Json.flag(values, TypeLimits.PRESERVING)
+                        && Set.of(TypeLimits.PRESERVING, "description", "nullable")
+                                .containsAll(values.keySet()));
+    }
+
     private void flags(JsonObject old, JsonObject now, String path) {
         if (Json.flag(old, TypeLimits.PRESERVING) != Json.flag(now, TypeLimits.PRESERVING)) {
-            boolean kept = Json.flag(now, TypeLimits.PRESERVING);
+            boolean kept = keepsUnknown(now);
             add(
                     kept ? Impact.SAFE : Impact.BREAKING,
                     path,
@@ -208,7 +217,7 @@ public final class SchemaDiff {
             if (after.has(name)) {
                 compare(Json.object(before, name), Json.object(after, name), path + "." + name);
             } else {
-                boolean kept = Json.flag(now, TypeLimits.PRESERVING);
+                boolean kept = keepsUnknown(now);
                 add(
                         kept ? Impact.SAFE : Impact.BREAKING,
                         path + "." + name,

@@ -59,6 +59,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kotlin.Metadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates structural schemas from Java types. A recursive type has no schema: it is refused, and the message names
@@ -137,6 +138,9 @@ public final class TypeSchemas {
     private final boolean forServer;
     private final JavaNames names;
 
+    /** Null if the first problem is thrown. */
+    private @Nullable SchemaProblems problems;
+
     /** A property of the object at a path. */
     record Member(String parent, SchemaProperty property) {
         String path() {
@@ -164,6 +168,21 @@ public final class TypeSchemas {
      */
     public static TypeSchemas ofWrittenValues() {
         return new TypeSchemas(false, JavaNames.DEFAULT);
+    }
+
+    /** Goes on after each problem. Its schemas are incomplete. */
+    static TypeSchemas collecting(JavaNames names, SchemaProblems problems) {
+        var schemas = new TypeSchemas(names);
+        schemas.problems = problems;
+        return schemas;
+    }
+
+    private void attempt(Runnable step) {
+        if (problems == null) {
+            step.run();
+        } else {
+            problems.collect(step);
+        }
     }
 
     /**
@@ -197,7 +216,7 @@ public final class TypeSchemas {
         return enums;
     }
 
-    private JsonObject schema(Type type, String path) {
+    JsonObject schema(Type type, String path) {
         Class<?> raw = TypeToken.of(type).getRawType();
         String simple = SIMPLE.get(raw);
         if (simple != null) {
@@ -273,7 +292,7 @@ public final class TypeSchemas {
         }
         // the fields of a Kotlin class do not show which of them may be null
         if (BeanProperty.isBean(raw) && !raw.isAnnotationPresent(Metadata.class)) {
-            JacksonCheck.checkBean(raw);
+            attempt(() -> JacksonCheck.checkBean(raw));
             JsonObject schema = object(raw, SchemaProperty.ofBean(type), path);
             BeanProperty.hierarchy(raw).forEach(declaring -> Fabric8Annotations.add(schema, declaring, path));
             return schema;
@@ -382,8 +401,7 @@ public final class TypeSchemas {
             if (member.ignored()) {
                 ignored(member, at).ifPresent(property -> properties.add(member.name(), property));
             } else {
-                properties.add(member.name(), property(member, at));
-                addOtherNames(member, properties);
+                attempt(() -> addProperty(member, at, properties));
             }
             if (isWritten(member)
                     && properties.has(member.name())
@@ -411,6 +429,17 @@ public final class TypeSchemas {
         return schema;
     }
 
+    private void addProperty(SchemaProperty member, String path, JsonObject properties) {
+        int known = problems == null ? 0 : problems.count();
+        JsonObject schema = property(member, path);
+        properties.add(member.name(), schema);
+        addOtherNames(member, properties);
+        // the keys of a list can be checked only if its elements have all their properties
+        if (problems != null && problems.count() == known) {
+            ListTypes.complete(schema, path);
+        }
+    }
+
     private static boolean isModel(Class<?> raw) {
         return raw.getName().startsWith("io.kubernetes.client.");
     }
@@ -429,7 +458,7 @@ public final class TypeSchemas {
 
     /** Earlier releases of this library stored an ignored component, if its type has a schema. A spec keeps it. */
     private Optional<JsonObject> ignored(SchemaProperty member, String path) {
-        if (!isWritten(member) && (ofStatus(path) || !forServer)) {
+        if (problems != null || (!isWritten(member) && (ofStatus(path) || !forServer))) {
             computed.add(path);
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * marks the objects that it converts, so an API server that does not call the webhook yet is recognized.
  *
  * <p>A version that requires a spec is not checked: the API server validates before it converts, and only the operator's author
- * knows a spec that passes the rules.
+ * knows a spec that passes the rules. The same holds if any other rule of the author's own manifest refuses the object.
  */
 final class ConversionProbe {
     private final KubeClient client;
@@ -35,7 +35,7 @@ final class ConversionProbe {
     Optional<String> missing() {
         for (Conversion<?, ?> conversion : settings.conversions()) {
             for (Kind<?, ?> spoke : conversion.spokes()) {
-                Optional<String> missing = missing(spoke);
+                Optional<String> missing = missing(spoke, conversion.manifest().isPresent());
                 if (missing.isPresent() && !versions.withheld(spoke)) {
                     return missing;
                 }
@@ -44,7 +44,7 @@ final class ConversionProbe {
         return Optional.empty();
     }
 
-    private Optional<String> missing(Kind<?, ?> spoke) {
+    private Optional<String> missing(Kind<?, ?> spoke, boolean fromManifest) {
         var path = KindRef.of(spoke).collection(spoke.namespaced() ? settings.namespace() : "");
         try {
             JsonObject created = client.send(ApiRequest.of(ApiRequest.Method.POST, path)
@@ -56,7 +56,7 @@ final class ConversionProbe {
                     ? Optional.empty()
                     : Optional.of("the API server does not call the webhook yet for " + spoke);
         } catch (ApiException e) {
-            return requiresSpec(e)
+            return requiresSpec(e) || (fromManifest && e.code() == 422)
                     ? Optional.empty()
                     : Optional.of("the API server has not converted " + spoke + " yet: " + e.status());
         }

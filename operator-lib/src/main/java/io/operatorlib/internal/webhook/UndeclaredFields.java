@@ -48,7 +48,7 @@ final class UndeclaredFields {
             var kind = version.kind();
             JsonObject schema = manifest.schema(kind.version());
             var paths = new ArrayList<>(DroppedFields.in(manifest.json()).paths());
-            if (kind.status().equals(crd.kind().status())) {
+            if (!crd.isGenerated() || kind.status().equals(crd.kind().status())) {
                 Set<String> declared = Sets.union(
                         listConditionFields(schema),
                         listConditionFields(new CrdManifest(installed).schema(kind.version())));

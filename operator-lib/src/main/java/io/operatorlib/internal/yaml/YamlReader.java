@@ -9,6 +9,7 @@ import com.google.gson.ToNumberPolicy;
 import com.google.gson.reflect.TypeToken;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,10 +55,15 @@ public record YamlReader(boolean strict, boolean typed) {
     /** The text of a file, in any encoding that {@link YamlText} knows. */
     public static String text(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_SIZE + 1);
-            checkSize(bytes.length);
-            return YamlText.decode(bytes);
+            return text(in);
         }
+    }
+
+    /** The same for a stream, which stays open. */
+    public static String text(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(MAX_SIZE + 1);
+        checkSize(bytes.length);
+        return YamlText.decode(bytes);
     }
 
     private static void checkSize(int size) {

@@ -3,6 +3,9 @@ package io.operatorlib.testing.contract;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.KindSchema;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -15,8 +18,19 @@ import java.util.stream.Collectors;
  *
  * @param objects the number of objects
  * @param seed selects the objects
+ * @param manifest the CRD with their schemas; empty if those are generated from the types
  */
-record ConversionCheck(int objects, long seed) {
+record ConversionCheck(int objects, long seed, Optional<String> manifest) {
+    ConversionCheck(int objects, long seed) {
+        this(objects, seed, Optional.empty());
+    }
+
+    private JsonObject findSchema(Kind<?, ?> hub, Kind<?, ?> kind) {
+        return manifest.map(json -> new CrdManifest(Json.parse(json)).schema(kind.version()))
+                .orElseGet(() ->
+                        new KindSchema(kind, kind.version().equals(hub.version()), false, false).treeOfWrittenValues());
+    }
+
     /** A law. The seed is for its own random choices. */
     @FunctionalInterface
     interface Law {
@@ -30,7 +44,7 @@ record ConversionCheck(int objects, long seed) {
 
     /** The same for objects that lack some of their fields. Each is converted several times, so there are fewer. */
     void holdIfIncomplete(Kind<?, ?> hub, Kind<?, ?> kind, Law law) {
-        new ConversionCheck(Math.max(Math.min(objects, 100), objects / 20), seed).hold(hub, kind, true, law);
+        new ConversionCheck(Math.max(Math.min(objects, 100), objects / 20), seed, manifest).hold(hub, kind, true, law);
     }
 
     /** Checks that another version expresses all fields. The failure lists those of all objects, so one run is enough. */
@@ -41,7 +55,7 @@ record ConversionCheck(int objects, long seed) {
             return Optional.empty();
         });
         if (!fields.isEmpty()) {
-            var source = new RandomObjects(hub, kind, new SplittableRandom(seed));
+            var source = new RandomObjects(kind, findSchema(hub, kind), new SplittableRandom(seed));
             String all = fields.stream()
                     .map(source::fieldOf)
                     .distinct()
@@ -57,7 +71,7 @@ record ConversionCheck(int objects, long seed) {
 
     private void hold(Kind<?, ?> hub, Kind<?, ?> kind, boolean incomplete, Law law) {
         var random = new SplittableRandom(seed);
-        var source = new RandomObjects(hub, kind, random);
+        var source = new RandomObjects(kind, findSchema(hub, kind), random);
         for (int i = 0; i < objects; i++) {
             JsonObject whole = i == 0 ? source.bare() : source.next();
             JsonObject object = incomplete ? source.incomplete(whole) : whole;

@@ -69,7 +69,10 @@ public interface ConversionContract {
     /** Tests the conversion of random objects between the hub and each spoke. */
     @TestFactory
     default Stream<DynamicTest> everyVersionIsUnderstood() {
-        var trial = new ConversionCheck(objects(), Long.getLong("operatorlib.conversion.seed", 1));
+        var trial = new ConversionCheck(
+                objects(),
+                Long.getLong("operatorlib.conversion.seed", 1),
+                conversion().manifest());
         return conversion().spokes().stream().flatMap(spoke -> pair(trial, spoke));
     }
 

@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.SchemaObjections;
 import io.operatorlib.internal.schema.TypeLimits;
 import java.time.Duration;
@@ -54,12 +53,11 @@ final class RandomObjects {
     /**
      * A generator.
      *
-     * @param hub the kind at the version that is stored
      * @param kind the kind at the version of the objects
      */
-    RandomObjects(Kind<?, ?> hub, Kind<?, ?> kind, SplittableRandom random) {
+    RandomObjects(Kind<?, ?> kind, JsonObject schema, SplittableRandom random) {
         this.kind = kind;
-        this.schema = new KindSchema(kind, kind.version().equals(hub.version()), false, false).treeOfWrittenValues();
+        this.schema = schema;
         this.random = random;
     }
 
@@ -67,7 +65,7 @@ final class RandomObjects {
     JsonObject next() {
         JsonObject object = bare();
         for (String member : List.of("spec", "status")) {
-            if (random.nextInt(8) != 0) {
+            if (random.nextInt(8) != 0 && Json.object(schema, "properties").has(member)) {
                 JsonElement value = value(Json.object(schema, "properties", member));
                 if (value instanceof JsonObject body && random.nextInt(UNKNOWN_FIELDS) == 0) {
                     body.add(UNKNOWN_FIELD, anything(3));

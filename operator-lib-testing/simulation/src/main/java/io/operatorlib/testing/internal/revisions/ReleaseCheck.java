@@ -55,7 +55,9 @@ public final class ReleaseCheck {
                 problem = checkUpgrade(earlier);
             }
         }
-        warnOfRollback();
+        if (crd.isGenerated()) {
+            warnOfRollback();
+        }
         return problem.isPresent() || last.equals(now) ? problem : checkServedVersions(last);
     }
 

@@ -10,6 +10,7 @@ import io.operatorlib.internal.schema.OtherNameRules;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -32,6 +33,7 @@ record Revision(String crd, long number, List<String> versions, String checksum)
                 Json.text(crd, "metadata", "name"),
                 SchemaRevision.of(crd),
                 Json.objects(spec, "versions").stream()
+                        .sorted(Comparator.comparing(version -> !Json.flag(version, "storage")))
                         .map(version -> Json.text(version, "name"))
                         .toList(),
                 UUID.nameUUIDFromBytes(content).toString().replace("-", ""));

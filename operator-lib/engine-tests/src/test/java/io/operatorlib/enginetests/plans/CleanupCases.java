@@ -369,7 +369,12 @@ interface CleanupCases {
         var dropped = deleteWith(
                 ControllerOptions.of(APP),
                 seen -> nothing()
-                        .when(false, nothing().run(new DropUser()))
+                        .when(
+                                false,
+                                nothing()
+                                        .delete(new V1ConfigMap()
+                                                .metadata(
+                                                        seen.childMeta("former").uid("1"))))
                         .remember("migrated", "yes")
                         .when(seen.deleting(), nothing().run(new DropUser()).release(FINALIZER)));
 
@@ -387,7 +392,9 @@ interface CleanupCases {
                         ? nothing()
                         : nothing()
                                 .when(false, nothing().apply(backup(seen)))
-                                .when(seen.deleting(), nothing().run(new DropUser()).release(FINALIZER)));
+                                .when(
+                                        seen.deleting(),
+                                        nothing().run(new DropUser()).release(FINALIZER)));
 
         shop().awaitOutcome("False Waiting");
 

@@ -91,6 +91,19 @@ interface JobCases {
     }
 
     @Test
+    default void aJobThatAWebhookHasChangedIsNotTakenForAnEarlierOne() {
+        shop().rewriteApplies("importer", "mirror.example.com/importer");
+        startJob("once importer A B");
+
+        shop().declare("a", "once importer B A");
+        assertThat(shop().get(JOBS, "a").toString()).contains("mirror.example.com");
+        assertThat(shop().said("a", "Ready")).startsWith("False").doesNotContain("earlier spec");
+
+        shop().declare("a", "once importer C");
+        assertThat(shop().said("a", "Ready")).contains("earlier spec");
+    }
+
+    @Test
     default void aJobWithAnUnknownInputIsNeitherCountedNorRepeated() {
         runJob("plain one B A");
         shop().declare("a", "once two B A");

@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,7 @@ public final class Workshop implements AutoCloseable {
     private final List<String> forbidden = new CopyOnWriteArrayList<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>();
     private volatile Predicate<ApiRequest> trap = any -> false;
+    private volatile UnaryOperator<ApiRequest> mutation = UnaryOperator.identity();
 
     private Workshop(@Nullable Sim sim, KubeApi api, Scheduler scheduler, String namespace) {
         this.sim = sim;
@@ -168,7 +170,7 @@ public final class Workshop implements AutoCloseable {
                 }
                 return forbidden.stream().anyMatch(request.path()::contains)
                         ? ApiResponse.of(403, "{}")
-                        : api.send(request);
+                        : api.send(mutation.apply(request));
             }
 
             @Override
@@ -205,6 +207,14 @@ public final class Workshop implements AutoCloseable {
         JsonObject status = json(fields);
         status.addProperty("kind", "Status");
         refusals.put(pathEnd, status.toString());
+    }
+
+    /** Replaces a text in the objects that the operator applies, as a mutating webhook would. */
+    void rewriteApplies(String text, String replacement) {
+        mutation = request ->
+                request.body().contains(text) && request.contentType().contains("apply-patch")
+                        ? request.withBody(request.contentType(), request.body().replace(text, replacement))
+                        : request;
     }
 
     /** Does something once, just before the operator's next write to a path with this end arrives. */

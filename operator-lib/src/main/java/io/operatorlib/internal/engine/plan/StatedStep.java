@@ -147,7 +147,7 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
             if (!e.reason().equals(StepRefusedException.WAITING)) {
                 throw e;
             }
-            return Result.waiting(String.valueOf(e.getMessage()), Hold.ALL);
+            return new Result(StepState.SKIPPED, String.valueOf(e.getMessage()), Hold.ALL);
         }
     }
 

@@ -1,0 +1,199 @@
+package io.operatorlib.enginetests.rules;
+
+import static io.operatorlib.enginetests.rules.Apps.APP;
+import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
+import static io.operatorlib.enginetests.rules.Apps.controller;
+import static io.operatorlib.enginetests.rules.Apps.job;
+import static io.operatorlib.enginetests.rules.Apps.login;
+import static io.operatorlib.enginetests.rules.Apps.plan;
+import static io.operatorlib.enginetests.rules.Apps.server;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.rules.Apps.Call;
+import io.operatorlib.enginetests.rules.Apps.Spec;
+import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.internal.json.Json;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cleanup that is a function of its own. */
+class DeclaredCleanupTest {
+    private final Apps apps = new Apps();
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    private static Plan<Status> serve(Observed<Spec, Status> seen) {
+        assertThat(seen.deleting()).isFalse();
+        return plan().apply(server(seen, seen.spec().text()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Defaults.class)
+    void aLastBackupPrecedesTheDropAlthoughTheServerIsDown(Defaults defaults) {
+        apps.start(
+                defaults,
+                controller()
+                        .cleanup(
+                                FINALIZER,
+                                seen -> plan().applyAndWait(
+                                                server(seen, seen.spec().text()))
+                                        .generate(login(seen).retained())
+                                        .apply(job(seen, "backup"))
+                                        .run(new Call("drop after "
+                                                + job(seen, "backup").complete())))
+                        .reconcile(DeclaredCleanupTest::serve));
+        apps.declare("a", "broken");
+
+        apps.delete("a");
+        assertThat(apps.reconciled("a")).startsWith("False Waiting").contains("remove the finalizer " + FINALIZER);
+        assertThat(apps.calls).isEmpty();
+
+        apps.declare("a", "server");
+        assertThat(apps.calls).containsOnly("drop after true");
+        assertThat(apps.countJobs()).isEqualTo(1);
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aResourceThatWasNeverReadyCanBeDeleted() {
+        apps.start(
+                Defaults.V0_3,
+                controller()
+                        .reconcile(seen ->
+                                plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
+                        .cleanup(FINALIZER, seen -> plan().run(new Call("unregister"))));
+        apps.declare("a", "");
+
+        apps.delete("a");
+
+        assertThat(apps.calls).containsExactly("unregister");
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rollout", "applied", "created", "failure", "wait"})
+    void anUnfinishedIndependentPartKeepsTheFinalizer(String step) {
+        apps.start(
+                Defaults.V0_3,
+                controller()
+                        .reconcile(seen -> plan())
+                        .cleanup(
+                                FINALIZER,
+                                seen -> plan().independently(part -> switch (seen.spec()
+                                        .text()) {
+                                    case "rollout" -> part.apply(job(seen, "broken"));
+                                    case "applied" -> part.apply(Apps.plainJob(seen.childMeta("job"), "broken"));
+                                    case "created" -> part.create(Apps.plainJob(seen.childMeta("job"), "broken"));
+                                    case "failure" -> part.run(new Call("fail"));
+                                    case "wait" -> part.waitUntil(false, "it is time");
+                                    default -> part;
+                                })));
+        apps.declare("a", step);
+
+        apps.delete("a");
+        assertThat(apps.reconciled("a")).startsWith("False");
+
+        apps.declare("a", "none");
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aCleanupNoticesTheEndOfAJobThatIsNotWatched() {
+        apps.start(
+                Defaults.V0_3,
+                Controller.of(APP)
+                        .reconcile(seen -> plan())
+                        .cleanup(
+                                FINALIZER,
+                                seen -> plan().apply(Apps.plainJob(new V1ObjectMeta().name("export"), "export"))));
+        apps.declare("a", "");
+
+        apps.delete("a");
+
+        assertThat(apps.countJobs()).isEqualTo(1);
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aFinalizerFollowsItsConditionAndCleanupsRunInTheirOrder() {
+        apps.start(
+                Defaults.V0_3,
+                controller()
+                        .reconcile(DeclaredCleanupTest::serve)
+                        .cleanup(
+                                "example.com/first",
+                                app -> app.spec().text().equals("both"),
+                                seen -> plan().run(new Call("first")))
+                        .cleanup(FINALIZER, seen -> plan().run(new Call("second"))));
+        apps.declare("a", "both");
+        apps.declare("a", "one");
+        assertThat(Json.list(apps.get("a"), "metadata", "finalizers")).hasSize(1);
+        apps.declare("a", "both");
+
+        apps.delete("a");
+
+        assertThat(apps.calls).containsExactly("first", "second");
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void nothingIsPlannedWhileOnlyAnotherFinalizerKeepsTheResource() {
+        apps.start(seen -> plan().run(new Call("deleting " + seen.deleting())));
+        apps.declare("a", "");
+        apps.patchMetadata("a", "{'finalizers':['example.com/other']}");
+        apps.calls.clear();
+
+        apps.delete("a");
+
+        assertThat(apps.calls).isEmpty();
+        assertThat(apps.exists("a")).isTrue();
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {
+        var plain = controller().reconcile(seen -> plan());
+        var operator = Operator.named("apps").defaults(Defaults.V0_3);
+
+        assertThatThrownBy(() -> operator.controller(plain.finalizer(FINALIZER)))
+                .hasMessageContaining(".cleanup(");
+        assertThatThrownBy(() -> Operator.named("apps")
+                        .controller(plain.finalizer(FINALIZER))
+                        .defaults(Defaults.V0_3))
+                .hasMessageContaining(".cleanup(");
+        assertThatThrownBy(() -> operator.controller(plain).controller(plain)).hasMessageContaining(".reconcile(name,");
+        assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, seen -> plan())))
+                .hasMessageContaining("has no reconciler");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theOldRulesWarnWhenTheyReleasePastAnUnfinishedStep() {
+        apps.start(
+                Defaults.V0_2,
+                controller()
+                        .finalizer(FINALIZER)
+                        .reconcile(seen -> plan().finalizer(FINALIZER)
+                                .when(false, plan().generate(login(seen)).apply(job(seen, "backup")))
+                                .release(FINALIZER)));
+        apps.declare("a", "");
+
+        apps.delete("a");
+
+        assertThat(apps.exists("a")).isFalse();
+        assertThat(apps.eventReasons()).contains("StepSkipped");
+    }
+}

@@ -1,0 +1,272 @@
+package io.operatorlib.enginetests.rules;
+
+import static io.operatorlib.enginetests.rules.Apps.APP;
+import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
+import static io.operatorlib.enginetests.rules.Apps.controller;
+import static io.operatorlib.enginetests.rules.Apps.job;
+import static io.operatorlib.enginetests.rules.Apps.login;
+import static io.operatorlib.enginetests.rules.Apps.plan;
+import static io.operatorlib.enginetests.rules.Apps.server;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1Namespace;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Rollout;
+import io.operatorlib.enginetests.rules.Apps.Call;
+import io.operatorlib.enginetests.rules.Apps.Spec;
+import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.internal.json.Json;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A record belongs to one resource, and ends with its child. */
+class RecordLifeTest {
+    private final Apps apps = new Apps();
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    private static Plan<Status> search(Observed<Spec, Status> seen) {
+        return seen.spec().text().equals("off")
+                ? plan().prune()
+                : plan().applyAndWait(server(seen, seen.spec().text()))
+                        .apply(job(seen, "index").oncePer("1"))
+                        .prune();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobRunsAgainAfterItsPartWasOff(boolean jobIsGone) {
+        apps.start(RecordLifeTest::search);
+        apps.declare("a", "on");
+        if (jobIsGone) {
+            apps.cluster.delete(V1Job.class, "a-job");
+        }
+        apps.declare("a", "broken");
+        apps.declare("a", "on");
+        assertThat(apps.countJobs()).isEqualTo(1);
+        assertThat(apps.explain("a")).containsPattern("remembered +the Job a-job has succeeded");
+
+        apps.declare("a", "off");
+        assertThat(Json.object(apps.get("a"), "metadata", "annotations").keySet())
+                .isEmpty();
+        apps.declare("a", "on");
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+    }
+
+    @Test
+    void pruningForgetsNoJobOfAnotherController() {
+        apps.start(
+                Defaults.V0_3,
+                controller().reconcile("search", RecordLifeTest::search),
+                controller().reconcile("other", seen -> plan().prune()));
+        apps.declare("a", "on");
+
+        apps.cluster.delete(V1Job.class, "a-job");
+        apps.declare("a", "still-on");
+
+        assertThat(apps.countJobs()).isEqualTo(1);
+    }
+
+    @Test
+    void aSecretIsLostOnlyWhileItIsPlanned() {
+        apps.start(seen -> seen.spec().text().equals("off")
+                ? plan().prune()
+                : plan().generate(login(seen)).prune());
+        apps.declare("a", "on");
+        apps.cluster.delete(V1Secret.class, "a-login");
+        apps.settle();
+        assertThat(apps.reconciled("a")).startsWith("False SecretLost");
+
+        apps.declare("a", "off");
+        apps.declare("a", "on");
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void theRecordsInANamespaceGoWithIt() {
+        var sandbox = APP.clusterScoped();
+        apps.start(
+                Defaults.V0_3,
+                Controller.of(sandbox).owns(V1Namespace.class).owns(V1Job.class).reconcile(seen -> {
+                    var secret = new V1Secret().metadata(seen.childMeta("login").namespace("a-dev"));
+                    var stage = plan().apply(new V1Namespace().metadata(seen.childMeta("dev")))
+                            .generate(GeneratedSecret.of(secret).password("password"))
+                            .apply(Rollout.of(
+                                    seen, Apps.plainJob(seen.childMeta("job").namespace("a-dev"), "schema")));
+                    return (seen.spec().text().equals("off") ? plan() : stage).prune(V1Namespace.class);
+                }));
+        apps.cluster.create(sandbox, "a", new Spec("on"));
+        apps.settle();
+        assertThat(apps.cluster
+                        .get(sandbox, "a")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getAnnotations()
+                        .toString())
+                .contains("/job.a-job", "/secret.a-login");
+
+        apps.cluster.edit(sandbox, "a", before -> new Spec("off"));
+        apps.settle();
+
+        assertThat(apps.cluster.get(sandbox, "a").orElseThrow().getMetadata().getAnnotations())
+                .isNullOrEmpty();
+    }
+
+    @Test
+    void anActionRunsOnceForEachValue() {
+        apps.start(seen -> plan().runOnce("welcomed", seen.spec().text(), new Call("welcome")));
+        apps.declare("a", "ann");
+        apps.sim.crash();
+        apps.settle();
+        assertThat(apps.calls).hasSize(1);
+
+        apps.declare("a", "bob");
+        apps.declare("a", "ann");
+
+        assertThat(apps.calls).hasSize(3);
+    }
+
+    private static Controller<Spec, Status> databases() {
+        return controller()
+                .reconcile(seen -> {
+                    String name = "db-" + seen.meta().name();
+                    return seen.remembered("database").isPresent()
+                            ? plan()
+                            : plan().run(new Call("create " + name)).remember("database", name);
+                })
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().run(new Call(
+                                "drop " + seen.remembered("database").orElse("nothing"))));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Defaults.class)
+    void aCopyUnderAnotherNameHasItsOwnValuesEvenIfItsManifestIsAppliedAgain(Defaults defaults) {
+        apps.start(defaults, databases());
+        apps.declare("a", "");
+        JsonObject copy = apps.export("a", "b");
+
+        apps.create(copy);
+        apps.cluster.patch(Apps.PATH + "/b", copy.toString());
+        apps.settle();
+        apps.delete("b");
+
+        assertThat(apps.calls).containsExactly("create db-a", "create db-b", "drop db-b");
+        assertThat(apps.eventReasons()).contains("CopiedResource");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keep, 1", "discard, 2"})
+    void anExportUnderTheSameNameAsksWhetherItHasTheData(String answer, int jobs) {
+        apps.start(RecordLifeTest::search);
+        apps.declare("a", "on");
+        JsonObject export = apps.export("a", "a");
+        apps.delete("a");
+
+        apps.create(export);
+        String annotation = "operatorlib.io/" + answer + "-remembered";
+        String uid = Json.uid(apps.get("a"));
+        assertThat(apps.reconciled("a"))
+                .startsWith("False Recreated")
+                .contains(annotation + "=" + uid, "the Job a-job has succeeded");
+        assertThat(apps.has(V1Deployment.class, "a-server")).isFalse();
+
+        apps.patchMetadata("a", "{'annotations':{'" + annotation + "':'" + uid + "'}}");
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(apps.countJobs()).isEqualTo(jobs);
+
+        JsonObject withAnswer = apps.export("a", "a");
+        apps.delete("a");
+        apps.create(withAnswer);
+        assertThat(apps.reconciled("a")).startsWith("False Recreated");
+    }
+
+    @Test
+    void anExportThatIsDeletedWithoutAnAnswerCleansNothingUp() {
+        apps.start(Defaults.V0_3, databases());
+        apps.declare("a", "");
+        JsonObject export = apps.export("a", "a");
+        apps.delete("a");
+        apps.create(export);
+        apps.calls.clear();
+
+        apps.delete("a");
+
+        assertThat(apps.calls).isEmpty();
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aRestoreKeepsTheValuesAlthoughItsManagedFieldsComeLater() {
+        apps.start(Defaults.V0_3, databases());
+        apps.declare("a", "");
+        JsonObject saved = apps.get("a");
+        JsonObject export = apps.export("a", "a");
+        apps.delete("a");
+        apps.calls.clear();
+
+        apps.create(export);
+        apps.patchMetadata("a", "{'managedFields':" + Json.at(saved, "metadata", "managedFields") + "}");
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(apps.calls).isEmpty();
+    }
+
+    @Test
+    void valuesSurviveAChangeOfTheDefaultsInBothDirections() {
+        apps.start(Defaults.V0_2, databases());
+        apps.declare("a", "");
+
+        for (Defaults defaults : List.of(Defaults.V0_3, Defaults.V0_2, Defaults.V0_3)) {
+            apps.start(defaults, databases());
+            assertThat(apps.reconciled("a")).startsWith("True");
+        }
+
+        assertThat(apps.calls).containsExactly("create db-a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_2, true", "V0_2, false", "V0_3, true", "V0_3, false"})
+    void theLabelOfAShardRunsNoJobAgain(Defaults defaults, boolean jobIsGone) {
+        apps.start(defaults, controller().reconcile(seen -> {
+            V1Job job = Apps.plainJob(seen.childMeta("job"), "import");
+            job.getSpec()
+                    .getTemplate()
+                    .metadata(new V1ObjectMeta().labels(seen.meta().labels()));
+            return plan().apply(Rollout.of(seen, job));
+        }));
+        apps.declare("a", "");
+        apps.patchMetadata("a", "{'labels':{'other.operatorlib.io/held-by':'east'}}");
+        assertThat(apps.countJobs()).isEqualTo(1);
+        apps.patchMetadata("a", "{'labels':{'team':'shop'}}");
+        assertThat(apps.countJobs()).isEqualTo(2);
+        if (jobIsGone) {
+            apps.cluster.delete(V1Job.class, "a-job");
+        }
+
+        apps.patchMetadata("a", "{'labels':{'other.operatorlib.io/held-by':'west'}}");
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+        assertThat(apps.has(V1Job.class, "a-job")).isEqualTo(!jobIsGone);
+    }
+}

@@ -1,0 +1,122 @@
+package io.operatorlib.enginetests.rules;
+
+import static io.operatorlib.enginetests.rules.Apps.login;
+import static io.operatorlib.enginetests.rules.Apps.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import io.operatorlib.enginetests.rules.Apps.Call;
+import io.operatorlib.enginetests.rules.Apps.Spec;
+import io.operatorlib.enginetests.rules.Apps.Status;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The rotation and the lifetime of generated Secrets. */
+class SecretRulesTest {
+    private final Apps apps = new Apps();
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    private static Plan<Status> rotate(Observed<Spec, Status> seen) {
+        var plan = plan().generate(login(seen).retained().rotatedPer(seen.spec().text()));
+        return seen.owned(V1Secret.class, "a-login")
+                .map(secret -> new String(secret.getData().get("password"), StandardCharsets.UTF_8))
+                .map(password -> plan.runOnce("password", seen.spec().text(), new Call(password)))
+                .orElse(plan);
+    }
+
+    private String password() {
+        return apps.readSecret("a-login", "password");
+    }
+
+    @Test
+    void aNewRequestRotatesOnceAndLaterStepsSeeTheNewValue() {
+        apps.start(SecretRulesTest::rotate);
+        apps.declare("a", "");
+        String first = password();
+
+        apps.declare("a", "1");
+        String second = password();
+        assertThat(apps.calls).containsExactly(first, second).doesNotHaveDuplicates();
+
+        apps.sim.crash();
+        apps.declare("a", "");
+        apps.declare("a", "1");
+        assertThat(password()).isEqualTo(second);
+    }
+
+    @Test
+    void neitherANewReleaseNorANewResourceRotates() {
+        apps.start(seen -> plan().generate(login(seen).retained()));
+        apps.declare("a", "1");
+        String first = password();
+
+        apps.start(SecretRulesTest::rotate);
+        apps.delete("a");
+        apps.declare("a", "2");
+
+        assertThat(password()).isEqualTo(first);
+    }
+
+    @Test
+    void aSuppliedSecretIsNotRotated() {
+        apps.cluster.create("/api/v1/namespaces/default/secrets", """
+                {"metadata": {"name": "a-login"}, "stringData": {"password": "mine"}}""");
+        apps.start(SecretRulesTest::rotate);
+        apps.declare("a", "");
+
+        apps.declare("a", "1");
+
+        assertThat(password()).isEqualTo("mine");
+        assertThat(apps.eventReasons()).contains("SecretProtected");
+    }
+
+    @Test
+    void aDeleteBeforeAGenerateIsRefusedWithAdvice() {
+        apps.start(seen -> seen.owned(V1Secret.class, "a-login")
+                .map(plan()::delete)
+                .orElse(plan())
+                .generate(login(seen)));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("False").contains("rotatedPer");
+        assertThat(apps.cluster.made()).containsEntry("secrets", 1);
+    }
+
+    @Test
+    void aPasswordMustOutliveTheClaimsThatNeedIt() {
+        apps.start(seen -> {
+            var pods = Apps.pods("db", "Always");
+            pods.getSpec()
+                    .addVolumesItem(
+                            new V1Volume().name("login").secret(new V1SecretVolumeSource().secretName("a-login")));
+            var database = Resources.statefulSet(seen.childMeta("db"), Map.of("app", "db"), 1, pods);
+            database.getSpec()
+                    .addVolumeClaimTemplatesItem(
+                            Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null));
+            return plan().generate(
+                            seen.spec().text().isEmpty()
+                                    ? login(seen)
+                                    : login(seen).retained())
+                    .apply(database);
+        });
+
+        apps.declare("a", "");
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected").contains(".retained()");
+
+        apps.declare("a", "retained");
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+}

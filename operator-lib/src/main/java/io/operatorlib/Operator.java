@@ -71,7 +71,7 @@ public final class Operator {
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */
     public Operator crd(Crd crd) {
-        return new Operator(parts.withCrds(plus(parts.crds(), crd)));
+        return new Operator(parts.withAddedCrds(plus(parts.addedCrds(), crd)));
     }
 
     /** Sets what to do about the CRDs at startup; the default is {@link CrdPolicy#APPLY}. */

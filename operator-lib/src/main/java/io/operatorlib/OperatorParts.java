@@ -23,7 +23,6 @@ import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
-import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.leader.LeaderElection;
@@ -54,7 +53,14 @@ abstract class OperatorParts {
         return Defaults.V0_2;
     }
 
-    abstract List<Crd> crds();
+    abstract List<Crd> addedCrds();
+
+    /** The CRDs with what the {@link #defaults} add to them. */
+    List<Crd> crds() {
+        return defaults() == Defaults.V0_2
+                ? addedCrds()
+                : addedCrds().stream().map(Crd::withDefaultRevision).toList();
+    }
 
     @Value.Default
     CrdPolicy policy() {
@@ -126,7 +132,7 @@ abstract class OperatorParts {
                 !finalizing().isEmpty(),
                 port(),
                 conversion().orElse(null),
-                !admission().isEmpty(),
+                new AdmissionRules(name(), admission(), namespaces(), namespaceLabels()),
                 crds(),
                 policy(),
                 watched -> placed.withNamespaces(watched).permissions(),
@@ -173,11 +179,7 @@ abstract class OperatorParts {
         if (!namespaceLabels().isEmpty()) {
             permissions.require(SelectedNamespaces.KIND, "", List.of("list", "watch"));
         }
-        if (!admission().isEmpty()) {
-            for (AdmissionPhase phase : AdmissionPhase.values()) {
-                permissions.require(phase.kind(), name(), List.of("get", "create", "patch"));
-            }
-        }
+        permissions.admitting(name(), admission(), managedElsewhere());
         LeaderElection election = electionInPod();
         if (election != null && shard() != null) {
             permissions.sharding(election.namespace(), controllers());
@@ -191,7 +193,15 @@ abstract class OperatorParts {
         return permissions;
     }
 
+    private boolean managedElsewhere() {
+        return conversion().flatMap(ConversionServer::certificateFolder).isPresent();
+    }
+
     private void requireWebhookServer() {
+        if (managedElsewhere() && policy() == CrdPolicy.APPLY && !crds().isEmpty()) {
+            throw new IllegalStateException("with managedElsewhere, another program owns the CRDs of " + name()
+                    + ": add .crdPolicy(CrdPolicy.CHECK)");
+        }
         if (!admission().isEmpty() && conversion().isEmpty()) {
             throw new IllegalStateException(
                     "admission webhooks need a server: add .webhookServer(ConversionServer.behindService(\"" + name()

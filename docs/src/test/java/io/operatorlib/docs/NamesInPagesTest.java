@@ -56,6 +56,8 @@ class NamesInPagesTest {
             "metrics-bind-address",
             "namespace",
             "network",
+            "output-dir",
+            "package",
             "patch",
             "rm",
             "server-side",

@@ -2,10 +2,18 @@ package io.operatorlib.admission;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Kind;
+import io.operatorlib.ObjectKind;
+import io.operatorlib.Selection;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,26 +27,25 @@ import org.jspecify.annotations.Nullable;
  *                         .denyIf(request.spec().replicas() % 2 == 0, "spec.replicas", "must be odd")))
  * }</pre>
  *
- * <p>The functions are called when an object is created, and when its spec changes. Deletions and changes of metadata or
- * status never reach them. They must be pure: every replica calls them, from several threads, and for dry runs too.
+ * <p>The functions are called when an object is created, and when its spec changes. Deletions need {@link #validatesDeletion}, and
+ * changes of metadata {@link #watchesMetadata}. Changes of the status reach no function.
+ * The functions must be pure: every replica calls them, from several threads, and for dry runs too.
  *
  * @param <S> the type of the spec
  */
 public final class AdmissionWebhook<S> {
-    private final Kind<S, ?> kind;
-    private final @Nullable Function<AdmissionRequest<S>, S> defaulter;
-    private final @Nullable Function<AdmissionRequest<S>, Verdict> validator;
-    private final boolean failsOpen;
+    private final ImmutableWebhookSettings<S> settings;
 
-    private AdmissionWebhook(
-            Kind<S, ?> kind,
-            @Nullable Function<AdmissionRequest<S>, S> defaulter,
-            @Nullable Function<AdmissionRequest<S>, Verdict> validator,
-            boolean failsOpen) {
-        this.kind = kind;
-        this.defaulter = defaulter;
-        this.validator = validator;
-        this.failsOpen = failsOpen;
+    /**
+     * The arguments of one call of {@link #looksUp}.
+     *
+     * @hidden
+     */
+    public record Lookup<S, O extends KubernetesObject>(
+            Selection<O, O> selection, Function<AdmissionRequest<S>, Set<String>> names) {}
+
+    private AdmissionWebhook(ImmutableWebhookSettings<S> settings) {
+        this.settings = settings;
     }
 
     /**
@@ -54,7 +61,7 @@ public final class AdmissionWebhook<S> {
             throw new IllegalArgumentException("admission webhooks are for custom resources with a spec: use a"
                     + " ValidatingAdmissionPolicy for " + kind);
         }
-        return new AdmissionWebhook<>(kind, null, null, false);
+        return new AdmissionWebhook<>(ImmutableWebhookSettings.of(kind));
     }
 
     /**
@@ -64,8 +71,8 @@ public final class AdmissionWebhook<S> {
      * @throws IllegalStateException if there is such a function already
      */
     public AdmissionWebhook<S> defaults(Function<AdmissionRequest<S>, S> function) {
-        requireFirst(defaulter, "defaults");
-        return new AdmissionWebhook<>(kind, function, validator, failsOpen);
+        requireFirst(settings.defaulter(), "defaults");
+        return new AdmissionWebhook<>(settings.withDefaulter(function));
     }
 
     /**
@@ -74,14 +81,80 @@ public final class AdmissionWebhook<S> {
      * @throws IllegalStateException if there is such a function already
      */
     public AdmissionWebhook<S> validates(Function<AdmissionRequest<S>, Verdict> function) {
-        requireFirst(validator, "validates");
-        return new AdmissionWebhook<>(kind, defaulter, function, failsOpen);
+        requireFirst(settings.validator(), "validates");
+        return new AdmissionWebhook<>(settings.withValidator(function));
+    }
+
+    /**
+     * Sets the function that returns labels to put on the object; its other labels stay. It gets the same request as {@link #defaults}.
+     *
+     * @throws IllegalStateException if there is such a function already
+     */
+    public AdmissionWebhook<S> labels(Function<AdmissionRequest<S>, Map<String, String>> function) {
+        requireFirst(settings.labeler(), "labels");
+        return new AdmissionWebhook<>(settings.withLabeler(function));
+    }
+
+    /**
+     * Sets the function that allows or denies the deletion of an object. Its request has the stored object. A denial also holds up the
+     * garbage collector and the deletion of the namespace, and so does an operator that is down, unless the webhook {@linkplain #failOpen
+     * fails open}.
+     *
+     * @throws IllegalStateException if there is such a function already
+     */
+    public AdmissionWebhook<S> validatesDeletion(Function<AdmissionRequest<S>, Verdict> function) {
+        requireFirst(settings.deletionValidator(), "validatesDeletion");
+        return new AdmissionWebhook<>(settings.withDeletionValidator(function));
+    }
+
+    /**
+     * Also calls the functions when only a label or an annotation with one of these keys is added, changed or removed.
+     *
+     * @throws IllegalArgumentException if a text cannot be such a key
+     */
+    public AdmissionWebhook<S> watchesMetadata(String... keys) {
+        Stream.of(keys).forEach(key -> Names.requireQualified("a label or an annotation", key));
+        return new AdmissionWebhook<>(
+                settings.withMetadataKeys(Stream.concat(settings.metadataKeys().stream(), Stream.of(keys))
+                        .distinct()
+                        .toList()));
+    }
+
+    /**
+     * Reads objects of a built-in kind from the API server before the other functions are called, for {@link AdmissionRequest#lookedUp}.
+     * If a read fails, the request is rejected. The generated roles get the permission.
+     *
+     * @param names a pure function that names at most 20 objects, in the request's namespace or without one. It can use earlier lookups
+     * @throws IllegalArgumentException if the kind is looked up already, or needs a namespace that the webhook's kind does not have
+     */
+    public <O extends KubernetesObject> AdmissionWebhook<S> looksUp(
+            Class<O> type, Function<AdmissionRequest<S>, Set<String>> names) {
+        return add(new Lookup<>(Selection.of(type), names));
+    }
+
+    /** As {@link #looksUp(Class, Function)}, for any other kind. */
+    public <O extends KubernetesObject> AdmissionWebhook<S> looksUp(
+            ObjectKind<O> type, Function<AdmissionRequest<S>, Set<String>> names) {
+        return add(new Lookup<>(Selection.of(type), names));
+    }
+
+    private AdmissionWebhook<S> add(Lookup<S, ?> lookup) {
+        KindRef type = KindRef.of(lookup.selection());
+        if (type.namespaced() && !kind().namespaced()) {
+            throw new IllegalArgumentException(kind().kind() + " has no namespace in which to look up objects");
+        }
+        if (lookups().stream().anyMatch(known -> KindRef.of(known.selection()).equals(type))) {
+            throw new IllegalArgumentException(type + " is looked up twice: return all names from one function");
+        }
+        var all = new ArrayList<>(lookups());
+        all.add(lookup);
+        return new AdmissionWebhook<>(settings.withLookups(all));
     }
 
     private void requireFirst(@Nullable Object present, String method) {
         if (present != null) {
             throw new IllegalStateException(
-                    method + "(...) was called twice for " + kind + ": combine the two functions");
+                    method + "(...) was called twice for " + kind() + ": combine the two functions");
         }
     }
 
@@ -90,26 +163,62 @@ public final class AdmissionWebhook<S> {
      * refuses them.
      */
     public AdmissionWebhook<S> failOpen() {
-        return new AdmissionWebhook<>(kind, defaulter, validator, true);
+        return new AdmissionWebhook<>(settings.withFailsOpen(true));
     }
 
     /** The kind whose objects are admitted. */
     public Kind<S, ?> kind() {
-        return kind;
+        return settings.kind();
     }
 
     /** The function given to {@link #defaults}. */
     public Optional<Function<AdmissionRequest<S>, S>> defaulter() {
-        return Optional.ofNullable(defaulter);
+        return Optional.ofNullable(settings.defaulter());
     }
 
     /** The function given to {@link #validates}. */
     public Optional<Function<AdmissionRequest<S>, Verdict>> validator() {
-        return Optional.ofNullable(validator);
+        return Optional.ofNullable(settings.validator());
+    }
+
+    /**
+     * The function given to {@link #labels}.
+     *
+     * @hidden
+     */
+    public Optional<Function<AdmissionRequest<S>, Map<String, String>>> labeler() {
+        return Optional.ofNullable(settings.labeler());
+    }
+
+    /**
+     * The function given to {@link #validatesDeletion}.
+     *
+     * @hidden
+     */
+    public Optional<Function<AdmissionRequest<S>, Verdict>> deletionValidator() {
+        return Optional.ofNullable(settings.deletionValidator());
+    }
+
+    /**
+     * The keys given to {@link #watchesMetadata}.
+     *
+     * @hidden
+     */
+    public List<String> metadataKeys() {
+        return settings.metadataKeys();
+    }
+
+    /**
+     * The lookups, in the order in which they were added.
+     *
+     * @hidden
+     */
+    public List<Lookup<S, ?>> lookups() {
+        return settings.lookups();
     }
 
     /** Tells whether {@link #failOpen} was called. */
     public boolean failsOpen() {
-        return failsOpen;
+        return settings.failsOpen();
     }
 }

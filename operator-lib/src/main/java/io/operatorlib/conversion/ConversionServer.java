@@ -2,9 +2,11 @@ package io.operatorlib.conversion;
 
 import io.operatorlib.internal.kube.Names;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The conversion webhook that an operator serves in each of its replicas. Start with {@link #behindService} or
@@ -22,7 +24,7 @@ import java.util.List;
  * @param url where the API server reaches the webhook of an operator outside the cluster; empty if there is a Service
  * @param namespace the namespace of the Service and the Secret; empty for that of the pod
  * @param port the port that the webhook listens on, to which port 443 of the Service leads
- * @param secret the Secret with the certificates
+ * @param secret the Secret with the certificates; after {@link #managedElsewhere}, the URI of their folder
  * @param certificatesFromElsewhere whether another program writes the Secret
  * @param authorityValidity how long an authority is valid; it is renewed when a third of that is left
  * @param servingValidity how long a server certificate is valid; it is renewed when a third of that is left
@@ -50,6 +52,9 @@ public record ConversionServer(
     /** The usual validity of server certificates. */
     public static final Duration SERVING_VALIDITY = Duration.ofDays(90);
 
+    /** A folder takes the place of the Secret, because the components of a public record cannot become more. No name has a colon. */
+    private static final String FOLDER = "file:";
+
     public ConversionServer {
         conversions = List.copyOf(conversions);
         if (service.isEmpty() == url.isEmpty()) {
@@ -57,7 +62,9 @@ public record ConversionServer(
         }
         Names.requireLabelOrEmpty("a Service", service);
         Names.requireLabelOrEmpty("a namespace", namespace);
-        Names.requireObject("a Secret", secret);
+        if (!certificatesFromElsewhere || !secret.startsWith(FOLDER)) {
+            Names.requireObject("a Secret", secret);
+        }
     }
 
     private ImmutableConversionServerDraft draft() {
@@ -120,6 +127,21 @@ public record ConversionServer(
         return draft().withSecret(otherSecret)
                 .withCertificatesFromElsewhere(true)
                 .build();
+    }
+
+    /**
+     * Leaves the certificates, the CRDs and the webhook configurations to another program, such as the Operator Lifecycle Manager. The
+     * server writes none of them, and the operator needs {@link io.operatorlib.crd.CrdPolicy#CHECK}.
+     *
+     * @param folder where {@code tls.crt} and {@code tls.key} are mounted; changed files are loaded without a restart
+     */
+    public ConversionServer managedElsewhere(Path folder) {
+        return certificatesFrom(folder.toUri().toString());
+    }
+
+    /** The folder of {@link #managedElsewhere}; empty if the certificates are in a Secret. */
+    public Optional<Path> certificateFolder() {
+        return secret.startsWith(FOLDER) ? Optional.of(Path.of(URI.create(secret))) : Optional.empty();
     }
 
     /** Sets how long new certificates are valid. */

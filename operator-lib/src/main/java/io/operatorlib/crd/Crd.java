@@ -45,6 +45,9 @@ public final class Crd {
     /** The manifest, once it has been derived from the types: that takes some milliseconds. */
     private volatile @Nullable JsonObject tree;
 
+    /** The result of {@link #withDefaultRevision}, which is kept with its manifest: a simulation starts an operator thousands of times. */
+    private volatile @Nullable Crd firstRevision;
+
     private Crd(CrdVersion hub, ImmutableCrdSettings settings) {
         this.hub = hub;
         this.settings = settings;
@@ -189,6 +192,20 @@ public final class Crd {
      */
     public Crd revision(int number) {
         return with(settings.withRevision(checkRevision(number)));
+    }
+
+    /**
+     * This CRD with the revision 1, if it is generated and has none.
+     *
+     * @hidden
+     */
+    public Crd withDefaultRevision() {
+        Crd known = firstRevision;
+        if (known == null) {
+            known = isGenerated() && settings.revision() == SchemaRevision.NONE ? revision(1) : this;
+            firstRevision = known;
+        }
+        return known;
     }
 
     private static int checkRevision(int number) {

@@ -17,7 +17,7 @@ import io.operatorlib.internal.http.HealthServer;
 import io.operatorlib.internal.http.WebhookServer;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.webhook.AdmissionRules;
-import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.internal.webhook.RunningWebhook;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.spi.Scheduler;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ public final class ServedOperator implements RunningOperator {
     private final ThreadDeaths threads;
     private final Scheduler.Task checking;
     private final Optional<Scheduler.Task> cleanup;
-    private final Optional<ConversionWebhookManager> webhook;
+    private final Optional<RunningWebhook> webhook;
     private @Nullable HealthServer http;
 
     /**
@@ -80,7 +80,7 @@ public final class ServedOperator implements RunningOperator {
             ThreadDeaths threads,
             Scheduler.Task checking,
             Optional<Scheduler.Task> cleanup,
-            Optional<ConversionWebhookManager> webhook) {
+            Optional<RunningWebhook> webhook) {
         this.engine = engine;
         this.access = access;
         this.threads = threads;
@@ -100,14 +100,13 @@ public final class ServedOperator implements RunningOperator {
         var threads = new ThreadDeaths(scheduler);
         var host = settings.address().getAddress();
         var webhook = settings.conversion()
-                .map(conversion -> new ConversionWebhookManager(
+                .map(conversion -> RunningWebhook.start(
                         conversion,
                         settings.admission(),
                         kube,
                         threads,
                         settings.crds(),
-                        answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers),
-                        ConversionWebhookManager.USUAL));
+                        answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers)));
         var access = new AccessCheck(
                 kube, scheduler, settings.permissions(), settings.namespaces(), settings.skipsForbidden());
         var served = new ServedOperator(
@@ -167,7 +166,7 @@ public final class ServedOperator implements RunningOperator {
             return engine.stop(atMost);
         } finally {
             cleanup.ifPresent(Scheduler.Task::interrupt);
-            webhook.ifPresent(ConversionWebhookManager::close);
+            webhook.ifPresent(RunningWebhook::close);
         }
     }
 
@@ -178,7 +177,7 @@ public final class ServedOperator implements RunningOperator {
 
     @Override
     public boolean ready() {
-        return webhook.map(ConversionWebhookManager::ready).orElse(true)
+        return webhook.map(RunningWebhook::ready).orElse(true)
                 && engine.ready()
                 && access.missing().isEmpty();
     }

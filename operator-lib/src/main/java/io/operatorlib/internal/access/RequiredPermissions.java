@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Selection;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
@@ -21,6 +22,7 @@ import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.leader.LeaderElection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,6 +96,9 @@ public final class RequiredPermissions {
      * a dry run, and to list the pods behind its Service.
      */
     public void serving(ConversionServer server) {
+        if (server.certificateFolder().isPresent()) {
+            return;
+        }
         String namespace = server.namespace();
         if (server.certificatesFromElsewhere()) {
             addInOwn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
@@ -110,6 +115,18 @@ public final class RequiredPermissions {
                 // the server writes its CA bundle under every policy
                 add(CRDS, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
             }
+        }
+    }
+
+    /** Adds the permissions of admission webhooks: for their lookups, and for the two configurations with this name. */
+    public void admitting(String name, List<AdmissionWebhook<?>> webhooks, boolean managedElsewhere) {
+        if (!webhooks.isEmpty() && !managedElsewhere) {
+            for (AdmissionPhase phase : AdmissionPhase.values()) {
+                require(phase.kind(), name, List.of("get", "create", "patch"));
+            }
+        }
+        for (AdmissionWebhook<?> webhook : webhooks) {
+            webhook.lookups().forEach(lookup -> require(KindRef.of(lookup.selection()), "", List.of("get")));
         }
     }
 

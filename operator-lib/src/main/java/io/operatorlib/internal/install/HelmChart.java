@@ -77,6 +77,10 @@ public final class HelmChart {
             throw new IllegalArgumentException(
                     "name the folder first: chart FOLDER, then any of " + String.join(", ", InstallOptions.OF_CHART));
         }
+        if (operator.managedElsewhere()) {
+            throw new IllegalStateException(
+                    "Helm issues no certificate for the webhooks: generate the chart from an operator without managedElsewhere");
+        }
         var options = InstallOptions.parse(operator, InstallOptions.OF_CHART, arguments.subList(1, arguments.size()));
         Path folder = Path.of(arguments.get(0));
         try {

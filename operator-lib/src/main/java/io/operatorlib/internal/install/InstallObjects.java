@@ -7,6 +7,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.pods.TemplateMerge;
 import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.AdmissionService;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.util.ArrayList;
@@ -111,6 +112,12 @@ final class InstallObjects {
             ports.add(
                     tree("name: webhook\ncontainerPort: " + InstallOptions.webhookPort(options.env(), webhook.port())));
         }
+        if (webhook != null
+                && operator.managedElsewhere()
+                && !webhook.conversions().isEmpty()) {
+            // /readyz waits for the caches, whose lists need conversions, and OLM's Service leads only to ready pods
+            container.add("readinessProbe", tree("tcpSocket: {port: webhook}\nperiodSeconds: 2"));
+        }
         if (!ports.isEmpty()) {
             container.add("ports", ports);
         }
@@ -168,6 +175,9 @@ final class InstallObjects {
     List<JsonObject> webhookConfigurations() {
         ConversionServer webhook = operator.webhook();
         var configurations = new ArrayList<JsonObject>();
+        if (webhook != null && operator.managedElsewhere()) {
+            return declareWebhooks(webhook.namespace(options.namespace()));
+        }
         if (webhook != null && operator.admits()) {
             for (AdmissionPhase phase : AdmissionPhase.values()) {
                 JsonObject empty =
@@ -180,10 +190,23 @@ final class InstallObjects {
         return configurations;
     }
 
+    /** The configurations for a program that adds only the CA bundle, or that copies the webhooks into an OLM bundle. */
+    private List<JsonObject> declareWebhooks(ConversionServer server) {
+        AdmissionRules own = operator.admission();
+        var rules = new AdmissionRules(own.name(), own.webhooks(), options.watched(), own.namespaceLabels());
+        return Stream.of(AdmissionPhase.values())
+                .map(phase -> Json.merged(
+                                object(phase.kind().apiVersion(), phase.kind().kind(), operator.name()),
+                                rules.configuration(phase, phase.locate(server, server.service())))
+                        .getAsJsonObject())
+                .filter(configuration -> !Json.list(configuration, "webhooks").isEmpty())
+                .toList();
+    }
+
     private Stream<JsonObject> services(ConversionServer webhook) {
         JsonObject first = service(webhook.service(), !webhook.conversions().isEmpty());
         String second = AdmissionService.nameFor(webhook);
-        return operator.admits() && !second.equals(webhook.service())
+        return operator.admits() && !operator.managedElsewhere() && !second.equals(webhook.service())
                 ? Stream.of(first, service(second, false))
                 : Stream.of(first);
     }

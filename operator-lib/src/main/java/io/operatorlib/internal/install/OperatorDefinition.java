@@ -5,6 +5,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import java.util.List;
 import java.util.function.Function;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param elected whether its replicas elect a leader
  * @param finalizes whether it keeps finalizers on namespaced resources
  * @param httpPort the port of its probes; not positive if it has no fixed one
- * @param admits whether it has admission webhooks
  * @param permissions what it needs to watch the given namespaces, if it runs in {@link #OWN_NAMESPACE}
  */
 public record OperatorDefinition(
@@ -29,7 +29,7 @@ public record OperatorDefinition(
         boolean finalizes,
         int httpPort,
         @Nullable ConversionServer webhook,
-        boolean admits,
+        AdmissionRules admission,
         List<Crd> crds,
         CrdPolicy crdPolicy,
         Function<List<String>, RequiredPermissions> permissions,
@@ -43,6 +43,15 @@ public record OperatorDefinition(
             throw new IllegalStateException("in a cluster, the webhooks of " + name
                     + " need a Service and a fixed port: use ConversionServer.behindService(\"" + name + "\")");
         }
+    }
+
+    boolean admits() {
+        return !admission.webhooks().isEmpty();
+    }
+
+    /** Tells whether another program registers its webhooks, and mounts their certificate. */
+    boolean managedElsewhere() {
+        return webhook != null && webhook.certificateFolder().isPresent();
     }
 
     /** The name of the Deployment and the ServiceAccount. Several shards can share a namespace. */

@@ -1,7 +1,10 @@
 package io.operatorlib.internal.webhook;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.kube.KindRef;
+import java.net.URI;
 
 /** The two phases of admission, each with its own path and webhook configuration. */
 public enum AdmissionPhase {
@@ -21,6 +24,22 @@ public enum AdmissionPhase {
         return "/" + verb;
     }
 
+    /** The {@code clientConfig} of a webhook, without a CA bundle. */
+    public JsonObject locate(ConversionServer server, String serviceName) {
+        var config = new JsonObject();
+        if (server.url().isEmpty()) {
+            var service = new JsonObject();
+            service.addProperty("namespace", server.namespace());
+            service.addProperty("name", serviceName);
+            service.addProperty("path", path());
+            service.addProperty("port", AdmissionSync.SERVICE_PORT);
+            config.add("service", service);
+        } else {
+            config.addProperty("url", URI.create(server.url()).resolve(path()).toString());
+        }
+        return config;
+    }
+
     /** The kind of the webhook configuration. */
     public KindRef kind() {
         return new KindRef("admissionregistration.k8s.io", "v1", configuration, KindRef.pluralOf(configuration), false);
@@ -31,9 +50,14 @@ public enum AdmissionPhase {
         return verb + "." + webhook.kind().plural() + "." + webhook.kind().group();
     }
 
+    boolean getsDeletions(AdmissionWebhook<?> webhook) {
+        return this == VALIDATE && webhook.deletionValidator().isPresent();
+    }
+
+    /** Tells whether the webhook has a function for creations and updates in this phase. */
     boolean usedBy(AdmissionWebhook<?> webhook) {
         return this == DEFAULT
-                ? webhook.defaulter().isPresent()
+                ? webhook.defaulter().isPresent() || webhook.labeler().isPresent()
                 : webhook.validator().isPresent();
     }
 }

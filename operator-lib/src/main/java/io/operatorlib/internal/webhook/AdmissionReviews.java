@@ -13,18 +13,22 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.spi.KubeApi;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Answers the AdmissionReviews of an API server. Thread-safe.
  *
- * <p><b>Guarantees.</b> A request that leaves the spec as it is, is allowed unchanged. A function that throws denies its
+ * <p><b>Guarantees.</b> A request that changes neither the spec nor watched metadata is allowed unchanged.
+ * Only {@link AdmissionWebhook#validatesDeletion} gets deletions. A function that throws denies its
  * request only. A kind without a function is allowed with a warning: another release has registered it.
  */
 public final class AdmissionReviews {
@@ -34,9 +38,16 @@ public final class AdmissionReviews {
 
     private final List<AdmissionWebhook<?>> webhooks;
     private final Codec codec = new Codec();
+    private final Optional<AdmissionLookups> lookups;
 
+    /** For webhooks without lookups. */
     public AdmissionReviews(List<AdmissionWebhook<?>> webhooks) {
+        this(webhooks, null);
+    }
+
+    public AdmissionReviews(List<AdmissionWebhook<?>> webhooks, @Nullable KubeApi kube) {
         this.webhooks = List.copyOf(webhooks);
+        this.lookups = Optional.ofNullable(kube).map(AdmissionLookups::new);
     }
 
     /**
@@ -46,7 +57,8 @@ public final class AdmissionReviews {
      */
     public String answer(AdmissionPhase phase, String review) {
         JsonObject request = requestOf(review);
-        JsonObject response = exempt(request) ? allowed() : respond(phase, request);
+        Optional<AdmissionWebhook<?>> webhook = findWebhook(phase, request);
+        JsonObject response = exempt(request, webhook) ? allowed() : respond(phase, request, webhook);
         response.addProperty("uid", Json.text(request, "uid"));
         var answer = new JsonObject();
         answer.addProperty("apiVersion", API_VERSION);
@@ -70,34 +82,60 @@ public final class AdmissionReviews {
         }
     }
 
-    private static boolean exempt(JsonObject request) {
+    private Optional<AdmissionWebhook<?>> findWebhook(AdmissionPhase phase, JsonObject request) {
+        return webhooks.stream()
+                .filter(webhook -> webhook.kind().kind().equals(Json.text(request, "kind", "kind"))
+                        && webhook.kind().group().equals(Json.text(request, "kind", "group")))
+                .filter(webhook -> isDeletion(request) ? phase.getsDeletions(webhook) : phase.usedBy(webhook))
+                .findFirst();
+    }
+
+    private static boolean isDeletion(JsonObject request) {
+        return Json.text(request, "operation").equals("DELETE");
+    }
+
+    /** The object to store, or to delete. */
+    private static JsonObject subjectOf(JsonObject request) {
+        return Json.object(request, isDeletion(request) ? "oldObject" : "object");
+    }
+
+    private static boolean changes(JsonObject request, String... path) {
+        return !Json.equal(
+                Json.at(Json.object(request, "object"), path), Json.at(Json.object(request, "oldObject"), path));
+    }
+
+    private static boolean exempt(JsonObject request, Optional<AdmissionWebhook<?>> webhook) {
         return switch (Json.text(request, "operation")) {
             // the object of the ConversionProbe has no spec, and is never stored
             case "CREATE" ->
                 Json.flag(request, "dryRun")
                         && Json.at(request, "object", "metadata", "annotations", ConversionReviews.PROBE) != null;
-            case "UPDATE" -> Json.equal(Json.at(request, "object", "spec"), Json.at(request, "oldObject", "spec"));
+            case "UPDATE" ->
+                !changes(request, "spec")
+                        && webhook.stream()
+                                .flatMap(own -> own.metadataKeys().stream())
+                                .noneMatch(key -> changes(request, "metadata", "labels", key)
+                                        || changes(request, "metadata", "annotations", key));
+            // the garbage collector repeats a deletion that was allowed
+            case "DELETE" -> webhook.isEmpty() || Json.deleting(subjectOf(request));
             default -> true;
         };
     }
 
-    private JsonObject respond(AdmissionPhase phase, JsonObject request) {
-        String kind = Json.text(request, "kind", "kind");
-        for (AdmissionWebhook<?> webhook : webhooks) {
-            if (phase.usedBy(webhook)
-                    && webhook.kind().kind().equals(kind)
-                    && webhook.kind().group().equals(Json.text(request, "kind", "group"))) {
-                return webhook.kind().version().equals(Json.text(request, "kind", "version"))
-                        ? call(phase, webhook, request)
-                        : deny(
-                                503,
-                                "ServiceUnavailable",
-                                "this replica admits only " + webhook.kind()
-                                        + ": try again after the operator's upgrade");
-            }
+    private JsonObject respond(AdmissionPhase phase, JsonObject request, Optional<AdmissionWebhook<?>> found) {
+        if (found.isEmpty()) {
+            String kind = Json.text(request, "kind", "kind");
+            return response(
+                    request,
+                    Verdict.allow().warnIf(true, "this release of the operator has no such webhook for " + kind));
         }
-        return response(
-                request, Verdict.allow().warnIf(true, "this release of the operator has no such webhook for " + kind));
+        AdmissionWebhook<?> webhook = found.get();
+        return webhook.kind().version().equals(Json.text(request, "kind", "version"))
+                ? call(phase, webhook, request)
+                : deny(
+                        503,
+                        "ServiceUnavailable",
+                        "this replica admits only " + webhook.kind() + ": try again after the operator's upgrade");
     }
 
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {
@@ -111,9 +149,15 @@ public final class AdmissionReviews {
                     : response(request, Verdict.allow().deny("spec", "cannot be decoded: " + e.getMessage()));
         }
         try {
+            for (AdmissionWebhook.Lookup<S, ?> lookup : webhook.lookups()) {
+                typed = lookups.orElseThrow().addTo(typed, lookup);
+            }
+            var validator = isDeletion(request) ? webhook.deletionValidator() : webhook.validator();
             return phase == AdmissionPhase.DEFAULT
-                    ? applyDefaults(webhook, typed, Json.object(request, "object", "spec"))
-                    : response(request, result(webhook.validator().orElseThrow().apply(typed)));
+                    ? mutate(webhook, typed, subjectOf(request))
+                    : response(request, result(validator.orElseThrow().apply(typed)));
+        } catch (AdmissionLookups.FailedException e) {
+            return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
             return deny(
@@ -128,12 +172,21 @@ public final class AdmissionReviews {
     }
 
     private <S> AdmissionRequest<S> typed(Kind<S, ?> kind, JsonObject request) {
-        JsonObject object = Json.object(request, "object");
+        JsonObject object = subjectOf(request);
+        JsonObject stored = Json.object(request, "oldObject");
+        JsonElement status = Json.at(stored, "status");
         var key = new ResourceKey(Json.text(request, "namespace"), Json.text(object, "metadata", "name"));
         List<String> groups = Json.list(request, "userInfo", "groups").stream()
                 .map(Json::text)
                 .toList();
-        var typed = AdmissionRequest.of(key, spec(kind, object)).by(Json.text(request, "userInfo", "username"), groups);
+        var typed = AdmissionRequest.of(key, spec(kind, object))
+                .by(Json.text(request, "userInfo", "username"), groups)
+                .withReviewed(
+                        codec.meta(object),
+                        stored.isEmpty() ? null : codec.meta(stored),
+                        status == null || Codec.isDefaultStatus(status)
+                                ? null
+                                : () -> codec.decode(kind.status(), status, "status"));
         try {
             return Json.at(request, "oldObject") instanceof JsonObject old ? typed.replacing(spec(kind, old)) : typed;
         } catch (CodecException e) {
@@ -146,19 +199,40 @@ public final class AdmissionReviews {
         return (S) codec.decode(kind.spec(), Json.object(object, "spec"), "spec");
     }
 
-    private <S> JsonObject applyDefaults(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject sent) {
-        // encoded first, because the function may change model objects of client-java in place
-        JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
-        S spec = result(webhook.defaulter().orElseThrow().apply(request));
-        JsonElement after = codec.encode(spec, webhook.kind().spec());
+    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject sent) {
+        var patch = new JsonArray();
+        webhook.labeler().ifPresent(labeler -> {
+            JsonObject before = Json.object(sent, "metadata", "labels");
+            JsonObject after = before.deepCopy();
+            new TreeMap<>(result(labeler.apply(request))).forEach(after::addProperty);
+            if (!after.equals(before)) {
+                patch.add(set("/metadata/labels", after));
+            }
+        });
+        webhook.defaulter().ifPresent(defaulter -> {
+            // encoded first, because the function may change model objects of client-java in place
+            JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
+            JsonElement after = codec.encode(
+                    result(defaulter.apply(request)), webhook.kind().spec());
+            if (!Json.equal(before, after)) {
+                patch.add(set("/spec", SpecChanges.apply(Json.object(sent, "spec"), before, after)));
+            }
+        });
         JsonObject response = allowed();
-        if (!Json.equal(before, after)) {
-            String patch =
-                    "[{\"op\":\"add\",\"path\":\"/spec\",\"value\":" + SpecChanges.apply(sent, before, after) + "}]";
+        if (!patch.isEmpty()) {
             response.addProperty("patchType", "JSONPatch");
-            response.addProperty("patch", Base64.getEncoder().encodeToString(patch.getBytes(StandardCharsets.UTF_8)));
+            response.addProperty(
+                    "patch", Base64.getEncoder().encodeToString(patch.toString().getBytes(StandardCharsets.UTF_8)));
         }
         return response;
+    }
+
+    private static JsonObject set(String path, JsonElement value) {
+        var operation = new JsonObject();
+        operation.addProperty("op", "add");
+        operation.addProperty("path", path);
+        operation.add("value", value);
+        return operation;
     }
 
     private static JsonObject response(JsonObject request, Verdict verdict) {
@@ -187,7 +261,7 @@ public final class AdmissionReviews {
         var details = new JsonObject();
         details.addProperty("group", Json.text(request, "kind", "group"));
         details.addProperty("kind", Json.text(request, "kind", "kind"));
-        details.addProperty("name", Json.text(request, "object", "metadata", "name"));
+        details.addProperty("name", Json.text(subjectOf(request), "metadata", "name"));
         details.add("causes", causes);
         JsonObject response = deny(422, "Invalid", String.join("; ", messages));
         response.getAsJsonObject("status").add("details", details);

@@ -12,6 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The admission webhooks of an operator, and the webhook configurations that they need. Pure.
@@ -47,7 +49,8 @@ public record AdmissionRules(
         }
         var names = new HashSet<String>();
         for (AdmissionWebhook<?> webhook : webhooks) {
-            if (webhook.defaulter().isEmpty() && webhook.validator().isEmpty()) {
+            if (Stream.of(AdmissionPhase.values())
+                    .noneMatch(phase -> phase.usedBy(webhook) || phase.getsDeletions(webhook))) {
                 throw new IllegalArgumentException("the admission webhook of " + webhook.kind()
                         + " does nothing: add .defaults(...) or .validates(...)");
             }
@@ -62,6 +65,9 @@ public record AdmissionRules(
     public JsonObject configuration(AdmissionPhase phase, JsonObject clientConfig) {
         var entries = new JsonArray();
         webhooks.stream().filter(phase::usedBy).forEach(webhook -> entries.add(entry(phase, webhook, clientConfig)));
+        webhooks.stream()
+                .filter(phase::getsDeletions)
+                .forEach(webhook -> entries.add(entryForDeletions(phase, webhook, clientConfig)));
         var metadata = new JsonObject();
         metadata.addProperty("name", name);
         var configuration = new JsonObject();
@@ -120,11 +126,11 @@ public record AdmissionRules(
     private JsonObject entry(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
         var condition = new JsonObject();
         condition.addProperty("name", CONDITION);
-        condition.addProperty("expression", "(" + SPEC_CHANGES + ") && !(" + PROBE + ")");
+        condition.addProperty("expression", "(" + SPEC_CHANGES + orMetadataChanges(webhook) + ") && !(" + PROBE + ")");
         var entry = new JsonObject();
         entry.addProperty("name", phase.nameOf(webhook));
         entry.add("clientConfig", clientConfig);
-        entry.add("rules", listOf(rule(webhook.kind())));
+        entry.add("rules", listOf(rule(webhook.kind(), "CREATE", "UPDATE")));
         entry.add("matchConditions", listOf(condition));
         entry.add("namespaceSelector", namespaceSelector());
         entry.add("objectSelector", new JsonObject());
@@ -136,9 +142,33 @@ public record AdmissionRules(
         return entry;
     }
 
-    private static JsonObject rule(Kind<?, ?> kind) {
+    /** An entry of its own, because the match condition of the other one needs an object, which a deletion lacks. */
+    private JsonObject entryForDeletions(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
+        JsonObject entry = entry(phase, webhook, clientConfig);
+        entry.addProperty(
+                "name",
+                "delete." + webhook.kind().plural() + "." + webhook.kind().group());
+        entry.add("rules", listOf(rule(webhook.kind(), "DELETE")));
+        entry.remove("matchConditions");
+        return entry;
+    }
+
+    private static String orMetadataChanges(AdmissionWebhook<?> webhook) {
+        return webhook.metadataKeys().stream()
+                .flatMap(key -> Stream.of(".metadata.labels", ".metadata.annotations")
+                        .map(map ->
+                                " || " + readEntry("object" + map, key) + " != " + readEntry("oldObject" + map, key)))
+                .collect(Collectors.joining());
+    }
+
+    /** The CEL expression for an entry of a map, which tells an empty value from an absent one. */
+    private static String readEntry(String map, String key) {
+        return "(has(%1$s) && '%2$s' in %1$s ? '=' + %1$s['%2$s'] : '')".formatted(map, key);
+    }
+
+    private static JsonObject rule(Kind<?, ?> kind, String... operations) {
         var rule = new JsonObject();
-        rule.add("operations", Json.array(List.of("CREATE", "UPDATE")));
+        rule.add("operations", Json.array(List.of(operations)));
         rule.add("apiGroups", Json.array(List.of(kind.group())));
         rule.add("apiVersions", Json.array(List.of(kind.version())));
         rule.add("resources", Json.array(List.of(kind.plural())));

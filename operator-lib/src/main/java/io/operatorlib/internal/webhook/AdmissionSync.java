@@ -9,7 +9,6 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -156,18 +155,7 @@ final class AdmissionSync {
     }
 
     private JsonObject clientConfig(AdmissionPhase phase, String serviceName, String bundle) {
-        var config = new JsonObject();
-        if (server.url().isEmpty()) {
-            var service = new JsonObject();
-            service.addProperty("namespace", server.namespace());
-            service.addProperty("name", serviceName);
-            service.addProperty("path", phase.path());
-            service.addProperty("port", SERVICE_PORT);
-            config.add("service", service);
-        } else {
-            config.addProperty(
-                    "url", URI.create(server.url()).resolve(phase.path()).toString());
-        }
+        JsonObject config = phase.locate(server, serviceName);
         config.addProperty("caBundle", Base64.getEncoder().encodeToString(bundle.getBytes(StandardCharsets.UTF_8)));
         return config;
     }

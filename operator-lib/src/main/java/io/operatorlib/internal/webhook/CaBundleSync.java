@@ -20,7 +20,7 @@ import org.slf4j.Logger;
  * CRD that lacks a version to convert, because that one belongs to another release.
  */
 final class CaBundleSync {
-    private static final KindRef CRDS =
+    static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
     private static final Logger LOG = Loggers.get(CaBundleSync.class);
 

@@ -55,7 +55,7 @@ import org.slf4j.Logger;
  * <p>Changes and deletions are noticed within {@link Pace#look}. Readiness is checked again after each change of
  * certificates or CRDs, but not in between.
  */
-public final class ConversionWebhookManager implements AutoCloseable {
+public final class ConversionWebhookManager implements RunningWebhook {
     /** Each check costs two cheap reads. All API servers of a cluster notice a changed CRD in less than 10 s. */
     public static final Pace USUAL = new Pace(Duration.ofSeconds(5), Duration.ofSeconds(10));
 
@@ -124,15 +124,21 @@ public final class ConversionWebhookManager implements AutoCloseable {
         this.admissionService =
                 new AdmissionService(settings, scheduler, pace.look().plus(pace.heard()));
         this.admission = new AdmissionSync(kube, rules, settings, admissionService);
+        this.server = listen.apply(route(settings, rules, kube, undeclared));
+        this.task = scheduler.fork("conversion", this::run);
+    }
+
+    /** The function that answers on each path. */
+    static Map<String, UnaryOperator<String>> route(
+            ConversionServer settings, AdmissionRules rules, KubeApi kube, UndeclaredFields undeclared) {
         var answers = new HashMap<String, UnaryOperator<String>>();
         var conversions = ConversionReviews.of(settings.conversions());
         answers.put(ConversionServer.PATH, review -> undeclared.removeFrom(conversions.answer(review)));
-        var reviews = new AdmissionReviews(rules.webhooks());
+        var reviews = new AdmissionReviews(rules.webhooks(), kube);
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             answers.put(phase.path(), review -> reviews.answer(phase, review));
         }
-        this.server = listen.apply(answers);
-        this.task = scheduler.fork("conversion", this::run);
+        return answers;
     }
 
     /**
@@ -161,7 +167,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
                 pace);
     }
 
-    private static boolean converts(ConversionServer settings, Crd crd) {
+    static boolean converts(ConversionServer settings, Crd crd) {
         return settings.conversions().stream().anyMatch(conversion -> {
             Kind<?, ?> hub = conversion.hub();
             return (hub.plural() + "." + hub.group()).equals(crd.name());
@@ -182,7 +188,7 @@ public final class ConversionWebhookManager implements AutoCloseable {
         return server.address();
     }
 
-    /** The CRD with this webhook, if it needs conversion. Blocks until the webhook serves. */
+    @Override
     public Crd prepared(Crd crd) throws InterruptedException {
         if (!converts(settings, crd) && !admission.hasWebhooks()) {
             return crd;
@@ -221,11 +227,12 @@ public final class ConversionWebhookManager implements AutoCloseable {
     }
 
     /** Tells whether the API server has converted through this server, and the admission webhooks are registered. */
+    @Override
     public boolean ready() {
         return proven && admission.registered();
     }
 
-    /** Why the webhook is not ready. */
+    @Override
     public List<String> problems() {
         return Stream.of(problem, admission.problem())
                 .filter(text -> !text.isEmpty())
@@ -259,7 +266,9 @@ public final class ConversionWebhookManager implements AutoCloseable {
     private boolean checkAll() {
         Optional<WebhookCertificates> found = certificates.current(scheduler.now());
         if (found.isEmpty()) {
-            report("the Secret " + settings.secret() + " contains no certificates yet");
+            report("the Secret " + settings.secret()
+                    + " contains no certificates yet: it needs ca.crt, tls.crt and tls.key."
+                    + " Under OLM, use ConversionServer.managedElsewhere");
             return true;
         }
         WebhookCertificates material = found.get();

@@ -32,7 +32,7 @@ final class InProcessWebhooks implements Webhooks {
     void install(KubeApi admin, AdmissionWebhook<?> webhook) {
         String name = webhook.kind().plural() + "." + webhook.kind().group();
         var rules = new AdmissionRules(name, List.of(webhook), List.of(), Map.of());
-        var reviews = new AdmissionReviews(rules.webhooks());
+        var reviews = new AdmissionReviews(rules.webhooks(), admin);
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             String url = "https://in-process.invalid/" + name + phase.path();
             answer(url, review -> reviews.answer(phase, review));

@@ -65,7 +65,10 @@ public final class SimInstallation {
         AdmissionRules rules = new AdmissionRules(
                 operator.name(), operator.admission(), operator.namespaces(), operator.namespaceLabels());
         if (!rules.webhooks().isEmpty()) {
-            var reviews = new AdmissionReviews(rules.webhooks());
+            // the manifest has no roles for the lookups of a server outside the cluster
+            boolean inside = manifest.stream()
+                    .anyMatch(object -> Json.text(object, "kind").endsWith("WebhookConfiguration"));
+            var reviews = new AdmissionReviews(rules.webhooks(), server.as(inside ? account() : Caller.ADMIN));
             for (AdmissionPhase phase : AdmissionPhase.values()) {
                 String url = "https://in-process.invalid/" + rules.name() + phase.path();
                 server.webhook(url, review -> reviews.answer(phase, review));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -107,6 +108,13 @@ class CrdFromManifestTest implements ConversionContract {
 
         assertThat(KubeYaml.read(crd.yaml())).isEqualTo(KubeYaml.read(THIRD));
         assertThat(Crd.fromManifest(crd.json(), V2).yaml()).isEqualTo(crd.yaml());
+    }
+
+    @Test
+    void newerDefaultsAddNothingToTheFile() {
+        Crd crd = Crd.fromManifest(THIRD, V2);
+        assertThat(Operator.named("pools").defaults(Defaults.V0_3).crd(crd).crdManifests())
+                .isEqualTo(crd.yaml());
     }
 
     @Test

@@ -1,0 +1,39 @@
+package com.example;
+
+import io.operatorlib.internal.kube.ApiException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** What the tests of the examples need around a real kube-apiserver. */
+public final class RealServers {
+    /** Enough for a loaded machine. */
+    public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private RealServers() {}
+
+    /** The URL for a webhook on a free port of the loopback address. */
+    public static String findWebhookUrl() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "https://127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+
+    /** Repeats a check until it passes. The API server refuses requests until it has loaded a new CRD or webhook. */
+    public static void await(Runnable check) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                check.run();
+                return;
+            } catch (AssertionError | ApiException e) {
+                if (System.nanoTime() - end > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.operatorlib.enginetests.crd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.conversion.Websites;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DefaultRevisionTest {
+    private static final Crd CRD = Crd.hub(Websites.V2);
+    private static final Operator NAMED = Operator.named("websites");
+
+    @Test
+    void onlyTheNewerDefaultsGiveARevisionAndOnlyWhereThereIsNone() {
+        assertThat(List.of(
+                        NAMED.defaults(Defaults.V0_3).crd(CRD), NAMED.crd(CRD).defaults(Defaults.V0_3)))
+                .extracting(Operator::crdManifests)
+                .containsOnly(CRD.revision(1).yaml());
+        assertThat(NAMED.defaults(Defaults.V0_3).crd(CRD.revision(4)).crdManifests())
+                .isEqualTo(CRD.revision(4).yaml());
+        assertThat(NAMED.crd(CRD).crdManifests()).isEqualTo(CRD.yaml());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"APPLY, 1", "CHECK, 0"})
+    void anUpgradeToThemAndItsRollbackBothReconcile(CrdPolicy policy, int installedRevision)
+            throws InterruptedException {
+        Operator former = NAMED.crd(CRD)
+                .crdPolicy(policy)
+                .controller(Controller.of(Websites.V2)
+                        .reconcile(
+                                seen -> Plan.of(new Websites.Status(seen.spec().replicas()))));
+        try (var sim = Sim.seeded(1)) {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            cluster.create(Json.parse(CRD.json()));
+            sim.pass(Duration.ofSeconds(5));
+            cluster.create(Websites.V2, "a", new Websites.Site(0, List.of(), null));
+            int edits = 0;
+            for (Operator release : List.of(former, former.defaults(Defaults.V0_3), former)) {
+                int replicas = ++edits;
+                var running = release.start(
+                        OperatorEnvironment.of(sim.client(cluster.server().as(SimCluster.OPERATOR)), sim.scheduler()));
+                cluster.edit(Websites.V2, "a", spec -> new Websites.Site(replicas, List.of(), null));
+                sim.pass(Duration.ofSeconds(30));
+
+                assertThat(running.problems()).isEmpty();
+                assertThat(cluster.get(Websites.V2, "a").orElseThrow().status())
+                        .isEqualTo(new Websites.Status(replicas));
+                assertThat(running.stop(Duration.ofMinutes(1))).isTrue();
+            }
+            String path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + CRD.name();
+            assertThat(SchemaRevision.of(cluster.get(path).orElseThrow())).isEqualTo(installedRevision);
+        }
+    }
+}

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.Defaults;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
@@ -28,9 +29,12 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (var etcd = new JetcdEtcd()) {
- *     EtcdOperator.create(etcd).run();
+ *     EtcdOperator.create(etcd).defaults(Defaults.V0_3).run();
  * }
  * }</pre>
+ *
+ * <p>Your program selects the {@link Defaults}, because they also apply to the controllers that it adds. The controllers for etcd work
+ * with and without that call.
  */
 public final class EtcdOperator {
     // held by a strong reference, because the JDK may collect a logger together with its level
@@ -96,6 +100,7 @@ public final class EtcdOperator {
                         OperatorImage.of(System.getenv()),
                         /* readsNodes= */ namespaces.isEmpty(),
                         !v1beta2.equals("false"))
+                .defaults(Defaults.V0_3)
                 .leaderElection(ELECTION)
                 .namespaces(namespaces)
                 .skipForbiddenNamespaces();
@@ -104,6 +109,7 @@ public final class EtcdOperator {
     /** The definition for the manifest and the chart. The installation grants what depends on the pod and its namespaces. */
     static Operator installable(Etcd etcd, Installation installation) {
         return create(etcd, OperatorImage.of(Map.of()), /* readsNodes= */ false, /* servesV1beta2= */ true)
+                .defaults(Defaults.V0_3)
                 .leaderElection(ELECTION)
                 .installation(installation);
     }

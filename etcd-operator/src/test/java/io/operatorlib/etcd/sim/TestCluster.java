@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.etcd.AllVersions;
@@ -91,7 +92,8 @@ public final class TestCluster {
     }
 
     private void runOperator() {
-        kubernetes.operator(program((etcd, name) -> EtcdOperator.ofClusters(etcd)));
+        kubernetes.operator(
+                program((etcd, name) -> EtcdOperator.ofClusters(etcd).defaults(Defaults.V0_3)));
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
@@ -110,6 +112,7 @@ public final class TestCluster {
                 NODE,
                 test -> test.kubernetes.operator(ports -> EtcdOperator.ofClusters(
                                 new ModelEtcdClient(test.model, ports))
+                        .defaults(Defaults.V0_3)
                         .start(OperatorEnvironment.of(ports.kubeApi(), new FixedRandom(ports.scheduler()))
                                 .tracing(ports.environment().tracing()))));
     }
@@ -121,7 +124,10 @@ public final class TestCluster {
 
     /** A cluster whose operator sees etcd through a client that is wrong. */
     static TestCluster deceived(Sim sim, InstallManifestRbac role, UnaryOperator<Etcd> deception) {
-        return of(sim, role, etcd -> EtcdOperator.ofClusters(deception.apply(etcd)));
+        return of(
+                sim,
+                role,
+                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)).defaults(Defaults.V0_3));
     }
 
     public static TestCluster of(Sim sim, InstallManifestRbac role, Function<Etcd, Operator> operator) {

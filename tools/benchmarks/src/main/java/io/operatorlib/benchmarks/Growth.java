@@ -2,6 +2,7 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Measure;
 import io.operatorlib.Operator;
@@ -96,7 +97,7 @@ public final class Growth {
     }
 
     private static Operator operator(Controller<?, ?> controller) {
-        return Operator.named("ours").controller(controller);
+        return Operator.named("ours").defaults(Defaults.V0_3).controller(controller);
     }
 
     private static void converge(Stage stage, int size, Controller<?, ?> controller) {
@@ -220,6 +221,7 @@ public final class Growth {
         var next = Kind.of(Work.GROUP, "v2", "Page", PageSpec.class, PageStatus.class);
         stage.begin();
         stage.start(Operator.named("ours")
+                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(next).spoke(CrdVersion.of(Ours.PAGE)).adoptExisting()));
         stage.await(() -> stage.requests() > size);
     }

@@ -2,6 +2,7 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -48,6 +49,7 @@ public final class Soak {
 
         public static void main(String[] args) {
             Operator.named("large-pages")
+                    .defaults(Defaults.V0_3)
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)
                             .workers(Work.WORKERS)

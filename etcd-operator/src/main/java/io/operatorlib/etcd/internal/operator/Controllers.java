@@ -59,11 +59,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The controllers of the operator, one for each kind of custom resource. */
+/**
+ * The controllers of the operator, one for each kind of custom resource. A program that embeds the operator may run them with
+ * {@link io.operatorlib.Defaults#V0_2}, so the reconcilers of backups and restores also expect a deleted resource.
+ */
 public final class Controllers {
     /** Volume claims can outlive their cluster, so they are watched rather than owned. */
     public static final ControllerOptions CLUSTER_OPTIONS = ControllerOptions.of(ClusterSpec.KIND)
-            .explicitRemoval()
             .watchesWithinNamespace()
             .readyDespite(CertificateIssuer::lacksRoomForReserve)
             .plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");

@@ -14,7 +14,6 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * Carries out {@code spec.deletionProtection}, and writes the {@link ClusterNote}.
@@ -33,13 +32,18 @@ public final class DeletionProtection {
     /** @param clusters has its reconciler, and the watches of {@link TakeBack} */
     public static Controller<ClusterSpec, ClusterStatus> of(Controller<ClusterSpec, ClusterStatus> clusters) {
         var usual = Objects.requireNonNull(clusters.reconciler());
-        return clusters.finalizer(FINALIZER)
-                .reconcile(seen -> seen.deleting() && seen.spec().isProtected()
-                        ? new LostLabels(seen)
-                                .plan()
-                                .map(first -> first.finalizer(FINALIZER))
-                                .orElseGet(() -> orphan(seen).release(FINALIZER))
-                        : guard(seen, usual.reconcile(seen)));
+        return clusters.cleanup(FINALIZER, cluster -> cluster.spec().isProtected(), DeletionProtection::cleanUp)
+                .reconcile(seen -> addNoteAndConditions(seen, usual.reconcile(seen)));
+    }
+
+    private static Plan<ClusterStatus> cleanUp(Observed<ClusterSpec, ClusterStatus> seen) {
+        if (!seen.spec().isProtected()) {
+            return Plan.withoutStatus(); // the user has lifted the protection since the last reconcile
+        }
+        var repairs = new LostLabels(seen).plan();
+        return repairs.isPresent()
+                ? repairs.get().waitUntil(false, "the operator's watches show all objects of the cluster")
+                : orphan(seen);
     }
 
     private static Plan<ClusterStatus> orphan(Observed<ClusterSpec, ClusterStatus> seen) {
@@ -59,36 +63,21 @@ public final class DeletionProtection {
                         + seen.meta().name());
     }
 
-    private static Plan<ClusterStatus> guard(Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
-        if (seen.deleting()) {
-            return plan.release(FINALIZER);
-        }
-        var metadata = new TreeMap<String, Object>();
-        if (!seen.spec().isProtected() && seen.meta().finalizers().contains(FINALIZER)) {
-            // or a deletion would still need the operator
-            metadata.put("resourceVersion", seen.meta().resourceVersion());
-            metadata.put(
-                    "finalizers",
-                    seen.meta().finalizers().stream()
-                            .filter(name -> !name.equals(FINALIZER))
-                            .toList());
-        }
-        BootstrapRecord.find(seen)
+    private static Plan<ClusterStatus> addNoteAndConditions(
+            Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
+        var whole = BootstrapRecord.find(seen)
                 .filter(any -> !seen.spec().isPaused())
                 .map(BootstrapRecord::read)
                 .filter(BootstrapRecord::hasFormed)
                 .map(record -> ClusterNote.findChanges(seen, record))
                 .filter(changes -> !changes.isEmpty())
-                .ifPresent(changes -> metadata.put("annotations", changes));
-        var whole =
-                metadata.isEmpty() ? plan : plan.patch(Ownership.toObject(seen.meta()), Map.of("metadata", metadata));
+                .map(changes ->
+                        plan.patch(Ownership.toObject(seen.meta()), Map.of("metadata", Map.of("annotations", changes))))
+                .orElse(plan);
         if (plan.status() != null && seen.spec().persistent() && MemberVolume.isRetained(seen.spec())) {
             whole = whole.condition(ClaimUpkeep.reportRetention(seen));
         }
-        if (!seen.spec().isProtected()) {
-            return whole;
-        }
-        return (plan.status() == null ? whole : whole.condition(advice(seen.meta()))).finalizer(FINALIZER);
+        return plan.status() != null && seen.spec().isProtected() ? whole.condition(advice(seen.meta())) : whole;
     }
 
     /** It is written in advance, because nobody can write it when the operator is gone. */

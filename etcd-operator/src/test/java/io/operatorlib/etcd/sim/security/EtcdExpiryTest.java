@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -116,6 +117,7 @@ class EtcdExpiryTest {
                             sim,
                             role,
                             etcd -> Operator.named("etcd-operator")
+                                    .defaults(Defaults.V0_3)
                                     .crd(CustomResources.CLUSTERS_TODAY)
                                     .controller(Controllers.clusters(etcd).reconcile(this::plan)))
                     .withBudgets();

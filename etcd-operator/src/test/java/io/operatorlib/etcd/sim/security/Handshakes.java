@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.Defaults;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdOperator;
@@ -41,7 +42,9 @@ final class Handshakes {
     Handshakes(Sim sim) {
         beginning = sim.scheduler().now();
         cluster = TestCluster.of(
-                        sim, TestCluster.shippedRole(), etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)))
+                        sim,
+                        TestCluster.shippedRole(),
+                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)).defaults(Defaults.V0_3))
                 .withBudgets();
         cluster.kubernetes()
                 .server()

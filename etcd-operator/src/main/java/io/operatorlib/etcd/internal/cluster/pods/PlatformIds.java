@@ -30,7 +30,7 @@ public final class PlatformIds {
 
     /** The plan that annotates the EtcdCluster; empty if there is nothing new. */
     public static Optional<Plan<ClusterStatus>> detect(Observed<ClusterSpec, ?> seen) {
-        if (seen.deleting() || !areDetected(seen)) {
+        if (!areDetected(seen)) {
             return Optional.empty();
         }
         return Optional.of(

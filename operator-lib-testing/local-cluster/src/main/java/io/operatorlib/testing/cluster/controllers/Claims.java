@@ -51,7 +51,7 @@ final class Claims {
                         V1Pod.class,
                         (claim, pod) -> claim.meta().namespace().equals(Pods.namespace(pod))
                                 && claimed(pod).contains(claim.meta().name()))
-                .finalizer(PROTECTION)
+                .cleanup(PROTECTION, Claims::awaitPods)
                 .reconcile(this::reconcile);
     }
 
@@ -80,19 +80,20 @@ final class Claims {
                         .toList();
     }
 
-    Plan<V1PersistentVolumeClaimStatus> reconcile(
+    private static Plan<V1PersistentVolumeClaimStatus> awaitPods(
             Observed<V1PersistentVolumeClaimSpec, V1PersistentVolumeClaimStatus> seen) {
         boolean used = seen.watched(V1Pod.class).stream()
                 .anyMatch(pod ->
                         !Pods.phase(pod).equals("Failed") && !Pods.phase(pod).equals("Succeeded"));
-        if (seen.deleting()) {
-            Plan<V1PersistentVolumeClaimStatus> plan = Plan.withoutStatus();
-            return used ? plan.finalizer(PROTECTION) : plan.release(PROTECTION);
-        }
+        return Plan.<V1PersistentVolumeClaimStatus>withoutStatus().waitUntil(!used, "no pod uses the claim");
+    }
+
+    Plan<V1PersistentVolumeClaimStatus> reconcile(
+            Observed<V1PersistentVolumeClaimSpec, V1PersistentVolumeClaimStatus> seen) {
         Optional<V1PersistentVolume> volume = seen.watched(V1PersistentVolume.class).stream()
                 .filter(v -> uidOf(v).map(seen.meta().uid()::equals).orElse(true))
                 .findFirst();
-        return (volume.isPresent() ? bind(seen, volume.get()) : provision(seen)).finalizer(PROTECTION);
+        return volume.isPresent() ? bind(seen, volume.get()) : provision(seen);
     }
 
     private static Optional<String> uidOf(V1PersistentVolume volume) {

@@ -1,10 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
-import io.kubernetes.client.openapi.models.V1PersistentVolume;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.operatorlib.ControllerOptions;
-import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
@@ -20,7 +16,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The controllers of a cluster at work, all under one name. */
+/**
+ * The controllers of a cluster at work, all under one name.
+ *
+ * <p>They run with {@link io.operatorlib.Defaults#V0_2}, because Kubernetes' controllers also reconcile deleted objects on which they
+ * have no entry in {@code metadata.finalizers}: they empty a namespace, and report the pods of a workload during a foreground deletion.
+ */
 public final class ClusterControllers {
     private final RunningOperator reconcilers;
     private final GarbageCollector collector;
@@ -87,11 +88,7 @@ public final class ClusterControllers {
 
     private static Operator withStorage(Operator operator, Surroundings around) {
         return operator.controller(new Claims(around.provisioner(), around.volumes()).controller())
-                .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller())
-                .options(ControllerOptions.of(Kind.builtIn(V1PersistentVolumeClaim.class))
-                        .explicitRemoval())
-                .options(ControllerOptions.of(Kind.builtIn(V1PersistentVolume.class))
-                        .explicitRemoval());
+                .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller());
     }
 
     /** Starts only what tells how many pods may be evicted. */

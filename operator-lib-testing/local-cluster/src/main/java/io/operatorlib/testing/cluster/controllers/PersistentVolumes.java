@@ -48,36 +48,39 @@ final class PersistentVolumes {
                                 && claim.getMetadata()
                                         .getNamespace()
                                         .equals(volume.spec().getClaimRef().getNamespace()))
-                .finalizer(PROTECTION)
+                .cleanup(PROTECTION, this::cleanUp)
                 .handles(DeleteFolder.class, (action, seen, context) -> deleter.accept(Path.of(action.path())))
                 .reconcile(this::reconcile);
     }
 
     Plan<V1PersistentVolumeStatus> reconcile(Observed<V1PersistentVolumeSpec, V1PersistentVolumeStatus> seen) {
-        var claim = seen.spec().getClaimRef();
-        boolean claimed = claim != null && claim.getUid() != null;
-        boolean bound = claimed
-                && seen.watched(V1PersistentVolumeClaim.class).stream()
-                        .anyMatch(candidate ->
-                                claim.getUid().equals(candidate.getMetadata().getUid()));
-        boolean reclaimed = claimed && !bound && reclaims(seen);
-        if (!seen.deleting()) {
-            var plan = phase(bound ? "Bound" : claimed ? "Released" : "Available");
-            return (reclaimed ? plan.delete(self(seen)) : plan).finalizer(PROTECTION);
-        }
-        Plan<V1PersistentVolumeStatus> plan = Plan.withoutStatus();
-        if (bound) {
-            return plan.finalizer(PROTECTION);
-        }
-        if (reclaimed) {
-            plan = plan.run(new DeleteFolder(seen.spec().getHostPath().getPath()));
-        }
-        return plan.release(PROTECTION);
+        var plan = Plan.of(new V1PersistentVolumeStatus().phase(findPhase(seen)));
+        return reclaims(seen) ? plan.delete(self(seen)) : plan;
     }
 
-    /** Whether the volume and its folder are deleted with the claim: it was provisioned here, with that policy. */
+    private Plan<V1PersistentVolumeStatus> cleanUp(Observed<V1PersistentVolumeSpec, V1PersistentVolumeStatus> seen) {
+        var plan = Plan.<V1PersistentVolumeStatus>withoutStatus()
+                .waitUntil(!findPhase(seen).equals("Bound"), "the claim of the volume is gone");
+        return reclaims(seen)
+                ? plan.run(new DeleteFolder(seen.spec().getHostPath().getPath()))
+                : plan;
+    }
+
+    private static String findPhase(Observed<V1PersistentVolumeSpec, V1PersistentVolumeStatus> seen) {
+        var claim = seen.spec().getClaimRef();
+        if (claim == null || claim.getUid() == null) {
+            return "Available";
+        }
+        boolean bound = seen.watched(V1PersistentVolumeClaim.class).stream()
+                .anyMatch(candidate ->
+                        claim.getUid().equals(candidate.getMetadata().getUid()));
+        return bound ? "Bound" : "Released";
+    }
+
+    /** Whether the volume and its folder are to be deleted: its claim is gone, and it was provisioned here, with that policy. */
     private boolean reclaims(Observed<V1PersistentVolumeSpec, V1PersistentVolumeStatus> seen) {
-        return "Delete".equals(seen.spec().getPersistentVolumeReclaimPolicy())
+        return findPhase(seen).equals("Released")
+                && "Delete".equals(seen.spec().getPersistentVolumeReclaimPolicy())
                 && provisioner.equals(seen.meta().annotations().get(Claims.PROVISIONED));
     }
 
@@ -86,9 +89,5 @@ final class PersistentVolumes {
                 .metadata(new V1ObjectMeta()
                         .name(seen.meta().name())
                         .uid(seen.meta().uid()));
-    }
-
-    private static Plan<V1PersistentVolumeStatus> phase(String phase) {
-        return Plan.of(new V1PersistentVolumeStatus().phase(phase)).finalizer(PROTECTION);
     }
 }

@@ -21,8 +21,10 @@ import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.versions.MigrationScope;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.install.OperatorDefinition;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.leader.LeaderElection;
@@ -286,7 +288,23 @@ abstract class OperatorParts {
         return shard.settings(by);
     }
 
+    /** A generated CRD always has the subresource. Without it, the API server answers each status write as if the object were gone. */
+    private void requireStatusSubresource(Kind<?, ?> kind) {
+        for (Crd crd : crds()) {
+            if (!crd.isGenerated()
+                    && crd.name().equals(kind.plural() + "." + kind.group())
+                    && kind.status() != Void.class
+                    && Json.at(new CrdManifest(Json.parse(crd.json())).entry(kind.version()), "subresources", "status")
+                            == null) {
+                throw new IllegalStateException(
+                        "the controller of " + kind + " could not store a status: add \"subresources: {status: {}}\""
+                                + " to that version in the manifest, or give the Kind the status type Void");
+            }
+        }
+    }
+
     private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
+        controllers().forEach(controller -> requireStatusSubresource(controller.kind()));
         DeclaredFunctions.requireDistinctNames(controllers());
         var flags = new HashMap<KindRef, Set<EngineSettings.Flag>>();
         var loops = new HashMap<KindRef, EngineSettings.Loop>();

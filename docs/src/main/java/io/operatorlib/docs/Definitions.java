@@ -1,5 +1,6 @@
 package io.operatorlib.docs;
 
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.ConversionWebhook;
@@ -64,7 +65,10 @@ final class Definitions {
 
     // region a-policy
     static Operator registering() {
-        return Operator.named("shop-operator").crd(DEFINITION).crdPolicy(CrdPolicy.APPLY);
+        return Operator.named("shop-operator")
+                .defaults(Defaults.V0_3)
+                .crd(DEFINITION)
+                .crdPolicy(CrdPolicy.APPLY);
     }
     // endregion
 
@@ -97,6 +101,7 @@ final class Definitions {
     // region migrate-under-check
     static Operator installedByHelm() {
         return Operator.named("shop-operator")
+                .defaults(Defaults.V0_3)
                 .crd(DEPRECATED.migratingStorage())
                 .crdPolicy(CrdPolicy.CHECK);
     }

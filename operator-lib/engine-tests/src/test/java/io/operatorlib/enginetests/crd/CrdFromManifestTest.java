@@ -7,6 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionReviews;
@@ -115,6 +116,18 @@ class CrdFromManifestTest implements ConversionContract {
         Crd crd = Crd.fromManifest(THIRD, V2);
         assertThat(Operator.named("pools").defaults(Defaults.V0_3).crd(crd).crdManifests())
                 .isEqualTo(crd.yaml());
+    }
+
+    @Test
+    void aControllerDoesNotStartWithoutAPlaceForItsStatus() {
+        Operator operator = Operator.named("pools")
+                .crd(Crd.fromManifest(FIRST.replace("{status: {}}", "{}"), V1))
+                .controller(Controller.of(V1).reconcile(seen -> Plan.of(new Status(1))));
+        try (var sim = Sim.seeded(1)) {
+            var api = SimCluster.in(sim, SimCluster.OPERATOR).server().as(SimCluster.OPERATOR);
+            assertThatThrownBy(() -> operator.start(OperatorEnvironment.of(api, sim.scheduler())))
+                    .hasMessageContaining("subresources: {status: {}}");
+        }
     }
 
     @Test

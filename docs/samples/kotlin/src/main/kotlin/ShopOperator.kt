@@ -1,6 +1,7 @@
 package com.example.shop
 
 import io.operatorlib.Controller
+import io.operatorlib.Defaults
 import io.operatorlib.Kind
 import io.operatorlib.Operator
 import io.operatorlib.Plan
@@ -22,6 +23,7 @@ data class ShopStatus(val applied: ShopSpec)
 fun main(args: Array<String>) {
     val shop = Kind.of("example.com", "v1", "Shop", ShopSpec::class.java, ShopStatus::class.java)
     Operator.named("shop-operator")
+        .defaults(Defaults.V0_3)
         .crd(Crd.hub(shop))
         .controller(Controller.of(shop).reconcile { seen -> Plan.of(ShopStatus(seen.spec())) })
         .run(*args)

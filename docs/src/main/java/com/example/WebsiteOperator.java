@@ -10,7 +10,7 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Controller;
-import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -66,6 +66,7 @@ public final class WebsiteOperator {
 
     static Operator operator() {
         return Operator.named("website-operator")
+                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(KIND)
                         .revision(2)
                         .printerColumn("Title", ".spec.title")
@@ -74,8 +75,7 @@ public final class WebsiteOperator {
                         .owns(V1ConfigMap.class)
                         .owns(V1Deployment.class)
                         .owns(V1Service.class)
-                        .reconcile("page", WebsiteOperator::reconcile))
-                .options(ControllerOptions.of(KIND).explicitRemoval());
+                        .reconcile(WebsiteOperator::reconcile));
     }
 
     public static void main(String[] args) {

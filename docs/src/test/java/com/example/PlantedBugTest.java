@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -45,6 +46,7 @@ class PlantedBugTest {
         return ChaosScenario.ofOperator(
                         "website",
                         () -> Operator.named("website-operator")
+                                .defaults(Defaults.V0_3)
                                 .crd(Crd.hub(WebsiteOperator.KIND))
                                 .controller(Controller.of(WebsiteOperator.KIND)
                                         .owns(V1ConfigMap.class)

@@ -4,21 +4,25 @@ package com.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.example.WebsiteOperator.WebsiteSpec;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Observed;
-import java.util.List;
+import io.operatorlib.testing.PlannedSteps;
 import org.junit.jupiter.api.Test;
 
 class WebsiteReconcilerTest {
     @Test
     void aNewWebsiteGetsAPageAWebServerAndAService() {
         var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
-                .owned(V1Deployment.class, List.of())
                 .build();
 
         var plan = WebsiteOperator.reconcile(seen);
 
-        assertEquals(3, plan.steps().size());
+        var planned = PlannedSteps.of(plan);
+        assertEquals(1, planned.objects(V1ConfigMap.class).size());
+        assertEquals(1, planned.objects(V1Deployment.class).size());
+        assertEquals(1, planned.objects(V1Service.class).size());
         assertEquals("RollingOut", plan.conditions().get(0).reason());
     }
 }

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -73,6 +74,7 @@ public final class CacheOperator {
 
     static Operator operator() {
         return Operator.named("cache-operator")
+                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(KIND).printerColumn("Ready", ".status.ready", "integer"))
                 .controller(Controller.of(KIND).owns(V1Deployment.class).reconcile(CacheOperator::reconcile));
     }

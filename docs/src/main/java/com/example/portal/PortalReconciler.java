@@ -20,8 +20,6 @@ import java.util.Set;
 
 /** Runs a StatefulSet, with all that belongs to it, for each Portal. */
 final class PortalReconciler {
-    private static final Plan<PortalStatus> EMPTY = Plan.withoutStatus();
-
     static Controller<PortalSpec, PortalStatus> controller() {
         return Controller.of(PortalApi.PORTAL)
                 .owns(managed(V1StatefulSet.class))
@@ -42,8 +40,8 @@ final class PortalReconciler {
 
     // region portal-reconcile
     static Plan<PortalStatus> reconcile(Observed<PortalSpec, PortalStatus> seen) {
-        if (seen.deleting() || "true".equals(seen.meta().annotations().get(PortalApi.GROUP + "/pause"))) {
-            return EMPTY;
+        if ("true".equals(seen.meta().annotations().get(PortalApi.GROUP + "/pause"))) {
+            return Plan.withoutStatus();
         }
         var children = new PortalChildren(seen, seen.meta().name(), seen.spec());
         var live = seen.owned(V1StatefulSet.class, children.name()).map(V1StatefulSet::getStatus);
@@ -53,37 +51,46 @@ final class PortalReconciler {
                 .apply(children.service())
                 .apply(children.discovery())
                 .together()
-                .independently(EMPTY.generate(children.adminSecret()).and(server(seen, children)))
-                .independently(monitoring(seen, children))
-                .and(seen.spec().ingress().enabled() ? EMPTY.apply(children.ingress()) : EMPTY)
-                .prune();
+                .independently(part -> expose(part, children))
+                .independently(part -> monitor(part, children))
+                .generate(children.adminSecret())
+                .and(server(seen, children));
+    }
+
+    private static Plan<PortalStatus> expose(Plan<PortalStatus> plan, PortalChildren children) {
+        if (children.spec().ingress().enabled()) {
+            plan = plan.apply(children.ingress());
+        }
+        return plan.prune(V1Ingress.class).prune(PortalChildren.ROUTE);
     }
 
     private static Plan<PortalStatus> server(Observed<PortalSpec, ?> seen, PortalChildren children) {
         var problems = seen.spec().podTemplate().problems();
         if (!problems.isEmpty()) {
-            return blocked(children, "PodTemplateInvalid", String.join("; ", problems));
+            return blocked("PodTemplateInvalid", String.join("; ", problems));
         }
         String tls = seen.spec().tlsSecret();
         if (tls != null && seen.watched(V1Secret.class).isEmpty()) {
-            return blocked(children, "TlsSecretMissing", "there is no TLS Secret " + tls);
+            return blocked("TlsSecretMissing", "there is no TLS Secret " + tls);
         }
         var rollout = Rollout.of(seen, children.statefulSet());
-        return EMPTY.apply(rollout).condition(rollout.readyCondition());
+        return Plan.<PortalStatus>withoutStatus().apply(rollout).condition(rollout.readyCondition());
     }
 
-    private static Plan<PortalStatus> blocked(PortalChildren children, String reason, String message) {
-        return EMPTY.keep(new V1StatefulSet().metadata(children.meta("")))
+    private static Plan<PortalStatus> blocked(String reason, String message) {
+        return Plan.<PortalStatus>withoutStatus()
                 .condition(Condition.ready(false, reason, message))
                 .warningEvent(reason, message);
     }
     // endregion
 
-    private static Plan<PortalStatus> monitoring(Observed<PortalSpec, ?> seen, PortalChildren children) {
-        boolean enabled = seen.spec().monitoring().enabled();
-        return enabled && seen.served(PortalChildren.MONITOR)
-                ? EMPTY.apply(children.monitor()).condition(Condition.of("Monitored", true, "Scraped", ""))
-                : EMPTY.condition(Condition.of("Monitored", false, enabled ? "CrdMissing" : "Disabled", ""));
+    private static Plan<PortalStatus> monitor(Plan<PortalStatus> plan, PortalChildren children) {
+        boolean enabled = children.spec().monitoring().enabled();
+        if (enabled && children.seen().served(PortalChildren.MONITOR)) {
+            return plan.apply(children.monitor()).condition(Condition.of("Monitored", true, "Scraped", ""));
+        }
+        return plan.prune(PortalChildren.MONITOR)
+                .condition(Condition.of("Monitored", false, enabled ? "CrdMissing" : "Disabled", ""));
     }
 
     private PortalReconciler() {}

@@ -3,7 +3,6 @@ package com.example.portal;
 import static com.example.portal.PortalApi.PORTAL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.example.portal.PortalApi.PortalSpec;
 import com.example.portal.PortalApi.PortalStatus;
 import com.example.portal.PortalApi.TenantSpec;
 import com.example.portal.PortalApi.TenantStatus;
@@ -40,9 +39,7 @@ import java.util.function.Function;
 
 /** Creates a tenant in its Portal, imports its users once, and removes it in the end. */
 final class TenantReconciler {
-    private static final String FINALIZER = PortalApi.GROUP + "/tenant";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Plan<TenantStatus> EMPTY = Plan.withoutStatus();
 
     static Controller<TenantSpec, TenantStatus> controller(Tenants api) {
         return Controller.of(PortalApi.TENANT)
@@ -51,7 +48,7 @@ final class TenantReconciler {
                 .reads(V1Secret.class, Access.class, TenantReconciler::read)
                 .polls(Tenant.class, Duration.ofMinutes(1), seen -> api.get(access(seen)))
                 .handles(Change.class, (change, seen, call) -> api.change(access(seen), change, call.timeout(TIMEOUT)))
-                .finalizer(FINALIZER)
+                .cleanup(PortalApi.GROUP + "/tenant", TenantReconciler::remove)
                 .reconcile(TenantReconciler::reconcile);
     }
 
@@ -71,35 +68,48 @@ final class TenantReconciler {
     }
 
     static Plan<TenantStatus> reconcile(Observed<TenantSpec, TenantStatus> seen) {
-        var portal = seen.watched(PORTAL).stream().findFirst();
-        if (seen.deleting()) { // tenants go with their Portal
-            return (portal.isEmpty() ? EMPTY : EMPTY.run(new Change.Remove())).release(FINALIZER);
-        }
-        if (portal.map(CustomObject::status).map(PortalStatus::readyInstances).orElse(0) == 0) {
-            return EMPTY.condition(Condition.ready(false, "WaitingForPortal", "the Portal has no ready instance"));
+        Plan<TenantStatus> plan = Plan.withoutStatus();
+        if (!isPortalReady(seen)) {
+            return plan.condition(Condition.ready(false, "WaitingForPortal", "the Portal has no ready instance"));
         }
         if (seen.externalState(Tenant.class) instanceof ExternalState.Unknown<Tenant> unknown) {
             var unreachable = Condition.unknown(Condition.READY, "PortalUnreachable", unknown.reason());
-            return unknown.pending() ? EMPTY : EMPTY.condition(unreachable);
+            return unknown.pending() ? plan : plan.condition(unreachable);
         }
-        var plan = EMPTY.finalizer(FINALIZER);
         String name = seen.spec().displayName();
-        return seen.externalState(Tenant.class).equals(ExternalState.known(new Tenant(name)))
-                ? plan.and(importUsers(seen, portal.orElseThrow().spec())).prune()
-                : plan.run(new Change.Put(name)).condition(Condition.ready(false, "Writing", ""));
+        if (!seen.externalState(Tenant.class).equals(ExternalState.known(new Tenant(name)))) {
+            return plan.run(new Change.Put(name)).condition(Condition.ready(false, "Writing", ""));
+        }
+        String source = seen.spec().importFrom();
+        return source == null
+                ? plan.prune().condition(Condition.ready(true, "Created", ""))
+                : importUsers(seen, source);
     }
 
     // region portal-import
-    private static Plan<TenantStatus> importUsers(Observed<TenantSpec, ?> seen, PortalSpec portal) {
-        String source = seen.spec().importFrom();
-        if (source == null) {
-            return EMPTY.condition(Condition.ready(true, "Created", ""));
-        }
-        var job = Rollout.of(seen, job(seen, portal.image(), source)).oncePer(source);
-        var plan = job.complete() ? Plan.of(new TenantStatus(source)) : EMPTY;
+    private static Plan<TenantStatus> importUsers(Observed<TenantSpec, ?> seen, String source) {
+        String image = seen.watched(PORTAL).get(0).spec().image();
+        var job = Rollout.of(seen, job(seen, image, source)).oncePer(source);
+        Plan<TenantStatus> plan = job.complete() ? Plan.of(new TenantStatus(source)) : Plan.withoutStatus();
         return plan.apply(job).condition(job.readyCondition());
     }
     // endregion
+
+    // region portal-cleanup
+    static Plan<TenantStatus> remove(Observed<TenantSpec, TenantStatus> seen) {
+        if (seen.watched(PORTAL).isEmpty()) {
+            return Plan.withoutStatus(); // the tenant has gone with its Portal
+        }
+        return Plan.<TenantStatus>withoutStatus()
+                .waitUntil(isPortalReady(seen), "the Portal has a ready instance, or is deleted")
+                .run(new Change.Remove());
+    }
+    // endregion
+
+    private static boolean isPortalReady(Observed<?, ?> seen) {
+        var status = seen.watched(PORTAL).stream().findFirst().map(CustomObject::status);
+        return status.map(PortalStatus::readyInstances).orElse(0) > 0;
+    }
 
     private static V1Job job(Observed<?, ?> seen, String image, String source) {
         var limits = Map.of("cpu", new Quantity("500m"), "memory", new Quantity("256Mi"));

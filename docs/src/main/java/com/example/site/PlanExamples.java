@@ -4,13 +4,14 @@ import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
-import io.operatorlib.ExternalState;
+import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /** More that a plan can do. */
 final class PlanExamples {
@@ -27,7 +28,9 @@ final class PlanExamples {
     // region last-outcome
     /** Emits an Event when a step has failed five times in a row. */
     static Plan<SiteStatus> reportFailures(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
-        return seen.lastOutcome() instanceof Outcome.Failed failed && failed.times() >= 5
+        return seen.lastOutcome() instanceof Outcome.Failed failed
+                        && failed.times() >= 5
+                        && !failed.reason().equals("Waiting")
                 ? plan.warningEvent(failed.reason(), failed.step() + ": " + failed.message())
                 : plan;
     }
@@ -36,14 +39,22 @@ final class PlanExamples {
     // region unregister-slowly
     /** Keeps the finalizer until the DNS service no longer has this Site's record. */
     static Plan<SiteStatus> unregister(Observed<SiteSpec, SiteStatus> seen) {
-        var plan = Plan.<SiteStatus>withoutStatus();
-        if (!(seen.externalState(DnsRecord.class) instanceof ExternalState.Known<DnsRecord> known)) {
-            return plan; // the answer triggers the next reconcile
-        }
+        var answer = seen.externalState(DnsRecord.class).known();
         String address = SiteOperator.address(seen);
-        return !address.equals(known.value().address())
-                ? plan.release("example.com/dns-record")
-                : plan.run(new DnsChange.Unregister(seen.spec().host(), address));
+        boolean registered = answer.equals(Optional.of(new DnsRecord(address)));
+        Plan<SiteStatus> plan = Plan.withoutStatus();
+        if (registered) {
+            plan = plan.run(new DnsChange.Unregister(seen.spec().host(), address));
+        }
+        return plan.waitUntil(answer.isPresent() && !registered, "the DNS record is gone");
+    }
+    // endregion
+
+    // region rename-finalizer
+    static Controller<SiteSpec, SiteStatus> withRenamedFinalizer(Controller<SiteSpec, SiteStatus> controller) {
+        return controller
+                .cleanup("example.com/dns-record", SiteOperator::unregister)
+                .cleanup("example.com/finalizer", site -> false, SiteOperator::unregister);
     }
     // endregion
 }

@@ -14,7 +14,7 @@ import io.operatorlib.ActionContext;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -54,20 +54,16 @@ public final class SiteOperator {
             Kind.of("example.com", "v1", "Site", SiteSpec.class, SiteStatus.class);
     // endregion
 
-    private static final String FINALIZER = "example.com/dns-record";
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     // region reconcile
     static Plan<SiteStatus> reconcile(Observed<SiteSpec, SiteStatus> seen) {
-        if (seen.deleting()) {
-            return unregister(seen);
-        }
         if (seen.externalState(DnsRecord.class) instanceof ExternalState.Unknown<DnsRecord> unknown
                 && unknown.pending()) {
             return Plan.withoutStatus(); // nothing to do or report until the answer comes: it triggers a reconcile
         }
         int ready = readyReplicas(seen);
-        var plan = Plan.of(new SiteStatus(ready)).finalizer(FINALIZER);
+        var plan = Plan.of(new SiteStatus(ready));
         var files = seen.watched(V1ConfigMap.class);
         if (files.isEmpty()) {
             String message = "there is no ConfigMap " + seen.spec().files();
@@ -102,10 +98,9 @@ public final class SiteOperator {
     // endregion
 
     // region unregister
-    private static Plan<SiteStatus> unregister(Observed<SiteSpec, SiteStatus> seen) {
-        return Plan.<SiteStatus>withoutStatus()
-                .run(new DnsChange.Unregister(seen.spec().host(), address(seen)))
-                .release(FINALIZER);
+    static Plan<SiteStatus> unregister(Observed<SiteSpec, SiteStatus> seen) {
+        var unregister = new DnsChange.Unregister(seen.spec().host(), address(seen));
+        return Plan.<SiteStatus>withoutStatus().run(unregister);
     }
     // endregion
 
@@ -179,7 +174,9 @@ public final class SiteOperator {
                 // region performs
                 .handles(DnsChange.class, (change, seen, context) -> changeDns(dns, change, context))
                 // endregion
-                .finalizer(FINALIZER)
+                // region cleanup
+                .cleanup("example.com/dns-record", SiteOperator::unregister)
+                // endregion
                 .reconcile(SiteOperator::reconcile);
     }
 
@@ -193,11 +190,11 @@ public final class SiteOperator {
     // region operator
     static Operator operator(Dns dns) {
         return Operator.named("site-operator")
+                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(SITE)
                         .printerColumn("Host", ".spec.host")
                         .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status"))
-                .controller(controller(dns))
-                .options(ControllerOptions.of(SITE).explicitRemoval());
+                .controller(controller(dns));
     }
 
     public static void main(String[] args) {

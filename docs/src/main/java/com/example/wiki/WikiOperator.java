@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -42,6 +43,7 @@ final class WikiOperator {
 
     static Operator operator() {
         return Operator.named("wiki-operator")
+                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(WIKI))
                 .controller(Controller.of(WIKI)
                         .owns(V1Secret.class)
@@ -54,24 +56,20 @@ final class WikiOperator {
 
     // region wiki-reconcile
     static Plan<WikiStatus> reconcile(Observed<WikiSpec, WikiStatus> seen) {
-        var login = new V1Secret().metadata(seen.childMeta("login"));
+        var secret = new V1Secret().metadata(seen.childMeta("login"));
+        var login = GeneratedSecret.of(secret).password("password").retained();
         var database = Rollout.of(seen, database(seen)).replaceable();
         var migration = Rollout.of(seen, migration(seen)).oncePer(seen.spec().image());
         var web = Rollout.of(seen, web(seen)).autoscaled();
 
-        var nothing = Plan.<WikiStatus>withoutStatus();
-        var serve = nothing.apply(web).condition(web.readyCondition());
-        var migrate = nothing.apply(migration).condition(migration.readyCondition());
         return Plan.of(new WikiStatus(migration.complete()))
-                .independently(seen.spec().metrics() ? nothing.apply(metrics(seen)) : nothing)
-                .generate(GeneratedSecret.of(login)
-                        .password("password")
-                        .retained()
-                        .synced())
-                .apply(database)
-                .condition(database.readyCondition())
-                .when(database.complete(), migrate.when(migration.complete(), serve))
-                .prune();
+                .independently(part -> seen.spec().metrics() ? part.apply(metrics(seen)) : part)
+                .generate(login)
+                .applyAndWait(database)
+                .applyAndWait(migration)
+                .apply(web)
+                .prune()
+                .condition(Rollout.allReady(database, migration, web));
     }
     // endregion
 

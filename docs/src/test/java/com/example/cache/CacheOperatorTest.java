@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.operatorlib.Observed;
-import io.operatorlib.Step;
+import io.operatorlib.testing.PlannedSteps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class CacheOperatorTest {
 
         assertThat(plan.status())
                 .isEqualTo(ImmutableCacheStatus.builder().ready(0).build());
-        var deployment = (V1Deployment) ((Step.Apply) plan.steps().get(0)).object();
+        var deployment = PlannedSteps.of(plan).objects(V1Deployment.class).get(0);
         assertThat(deployment.getSpec().getReplicas()).isEqualTo(3);
         assertThat(deployment.getSpec().getTemplate().getSpec().getVolumes())
                 .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())

@@ -173,6 +173,20 @@ class PortalOperatorTest {
     }
 
     @Test
+    void aDeletedTenantWaitsForItsStoppedPortal() {
+        cluster.create(World.TENANTS, World.TENANT);
+        settle();
+        edit(ID, "{'spec': {'instances': 0}}");
+        cluster.delete(ACME);
+        settle();
+        assertThat(conditions(ACME)).contains("waiting until the Portal has a ready instance");
+
+        edit(ID, "{'spec': {'instances': 1}}");
+        assertThat(cluster.get(ACME)).isEmpty();
+        assertThat(world.tenants()).isEmpty();
+    }
+
+    @Test
     void aTenantThatDriftsIsCorrectedUntilItIsDeleted() {
         cluster.create(World.TENANTS, World.TENANT);
         settle();

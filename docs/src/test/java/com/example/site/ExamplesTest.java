@@ -10,13 +10,14 @@ import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
@@ -43,31 +44,35 @@ class ExamplesTest {
         var seen = site().lastOutcome(failed).build();
         assertThat(PlanExamples.reportFailures(seen, plan).events())
                 .containsExactly(new Plan.Note(true, "Forbidden", "Apply Service hello: exceeded quota"));
+        var waiting = site().lastOutcome(new Outcome.Failed("Wait", "Waiting", "", Instant.EPOCH, 5));
+        assertThat(PlanExamples.reportFailures(waiting.build(), plan).events()).isEmpty();
         assertThat(PlanExamples.reportFailures(site().build(), plan).events()).isEmpty();
     }
 
     @Test
     void keepsTheFinalizerUntilTheRecordIsGone() {
         String address = "hello.default.svc.cluster.local";
-        var registered = PlanExamples.unregister(site().deleting()
-                .externalState(DnsRecord.class, ExternalState.known(new DnsRecord(address)))
-                .build());
-        assertThat(registered.steps())
-                .containsExactly(new Step.Perform(new DnsChange.Unregister("www.example.com", address)));
-        var unknown = PlanExamples.unregister(site().deleting().build());
-        assertThat(unknown.steps()).isEmpty();
-        var gone = PlanExamples.unregister(site().deleting()
-                .externalState(DnsRecord.class, ExternalState.known(new DnsRecord("")))
-                .build());
-        assertThat(gone).isEqualTo(Plan.withoutStatus().release("example.com/dns-record"));
+        var registered = planCleanup(ExternalState.known(new DnsRecord(address)));
+        assertThat(registered.actions()).containsExactly(new DnsChange.Unregister("www.example.com", address));
+        assertThat(registered.waitsFor()).containsExactly("the DNS record is gone");
+        var unknown = planCleanup(ExternalState.unknown("connection refused"));
+        assertThat(unknown.actions()).isEmpty();
+        assertThat(unknown.waitsFor()).containsExactly("the DNS record is gone");
+        var gone = planCleanup(ExternalState.known(new DnsRecord("")));
+        assertThat(gone.actions()).isEmpty();
+        assertThat(gone.waitsFor()).isEmpty();
     }
 
     @Test
     void leavesTheRecordOfAnotherSiteAlone() {
-        var plan = PlanExamples.unregister(site().deleting()
-                .externalState(DnsRecord.class, ExternalState.known(new DnsRecord("elsewhere")))
-                .build());
-        assertThat(plan).isEqualTo(Plan.withoutStatus().release("example.com/dns-record"));
+        var planned = planCleanup(ExternalState.known(new DnsRecord("elsewhere")));
+        assertThat(planned.actions()).isEmpty();
+        assertThat(planned.waitsFor()).isEmpty();
+    }
+
+    private static PlannedSteps planCleanup(ExternalState<DnsRecord> answer) {
+        var seen = site().deleting().externalState(DnsRecord.class, answer).build();
+        return PlannedSteps.of(PlanExamples.unregister(seen));
     }
 
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
@@ -92,6 +97,7 @@ class ExamplesTest {
                     .reconcile(seen -> CustomResourceExamples.backedUp(
                             seen, CustomResourceExamples.monitored(seen, Plan.of(new SiteStatus(0)))));
             cluster.operator(ports -> Operator.named("site-operator")
+                    .defaults(Defaults.V0_3)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .crd(Crd.hub(CustomResourceExamples.BACKUP))
                     .controller(controller)
@@ -133,6 +139,7 @@ class ExamplesTest {
                     .reconcile(seen -> Plan.<SiteStatus>withoutStatus()
                             .condition(Condition.ready(!seen.watched(type).isEmpty(), "Seen", "")));
             cluster.operator(ports -> Operator.named("site-operator")
+                    .defaults(Defaults.V0_3)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .controller(controller)
                     .start(ports.environment()));

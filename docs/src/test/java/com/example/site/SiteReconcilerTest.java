@@ -11,8 +11,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
-import io.operatorlib.Plan;
-import io.operatorlib.Step;
+import io.operatorlib.testing.PlannedSteps;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class SiteReconcilerTest {
 
         var plan = SiteOperator.reconcile(seen);
 
-        assertThat(plan.steps()).contains(new Step.Perform(new DnsChange.Register(HOST, ADDRESS)));
+        assertThat(PlannedSteps.of(plan).actions()).containsExactly(new DnsChange.Register(HOST, ADDRESS));
         assertThat(plan.conditions()).extracting(Condition::reason).containsExactly("Registering");
     }
     // endregion
@@ -47,22 +46,15 @@ class SiteReconcilerTest {
 
         var plan = SiteOperator.reconcile(seen);
 
-        assertThat(plan.steps()).noneMatch(step -> step instanceof Step.Perform);
+        assertThat(PlannedSteps.of(plan).actions()).isEmpty();
         assertThat(plan.events()).extracting(event -> event.reason()).containsExactly("HostTaken");
     }
 
     @Test
     void unregistersTheHostNameOfADeletedSite() {
-        var seen = site().externalState(DnsRecord.class, ExternalState.known(new DnsRecord(ADDRESS)))
-                .deleting()
-                .build();
+        var plan = SiteOperator.unregister(site().deleting().build());
 
-        var plan = SiteOperator.reconcile(seen);
-
-        assertThat(plan)
-                .isEqualTo(Plan.withoutStatus()
-                        .run(new DnsChange.Unregister(HOST, ADDRESS))
-                        .release("example.com/dns-record"));
+        assertThat(PlannedSteps.of(plan).actions()).containsExactly(new DnsChange.Unregister(HOST, ADDRESS));
     }
 
     @Test

@@ -82,6 +82,20 @@ class OperatorAutoConfigurationTest {
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
 
     @Test
+    void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
+        var withoutCleanup =
+                Controller.of(PAGE).finalizer("example.com/page").reconcile("second", seen -> Plan.withoutStatus());
+        var application = runner.withUserConfiguration(Application.class)
+                .withBean("second", Controller.class, () -> withoutCleanup)
+                .withPropertyValues("spring.application.name=pages");
+
+        application.run(context -> assertThat(context).hasNotFailed());
+        application
+                .withPropertyValues("operatorlib.defaults=V0_3")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("a finalizer without a cleanup"));
+    }
+
+    @Test
     void theControllersOfTheApplicationWorkUntilItStops() {
         runner.withUserConfiguration(Application.class)
                 .withPropertyValues("spring.application.name=pages")

@@ -2,6 +2,7 @@ package com.example.greeting;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -22,6 +23,9 @@ class Greetings {
             var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", text));
             return Plan.of(new Status(text.length())).apply(page);
         });
-        return Operator.named("greeting-operator").crd(Crd.hub(kind)).controller(controller);
+        return Operator.named("greeting-operator")
+                .defaults(Defaults.V0_3)
+                .crd(Crd.hub(kind))
+                .controller(controller);
     }
 }

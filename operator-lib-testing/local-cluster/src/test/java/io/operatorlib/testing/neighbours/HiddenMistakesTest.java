@@ -130,7 +130,7 @@ class HiddenMistakesTest {
     void aForgottenFinalizerLeaksTheAccount() {
         var lines = failureOf(() -> chaos.neighbours(accounts(false, Broker::hasAccountWhileAppExists)));
         assertThat(lines.get(0)).contains("left behind", "the account is right", "broker put web");
-        assertThat(lines.get(2)).contains("Plan.finalizer");
+        assertThat(lines.get(2)).contains("Controller.cleanup");
         assertThat(chaos.neighbours(accounts(true, Broker::hasAccountWhileAppExists))
                         .table())
                 .doesNotContain("broker put web");

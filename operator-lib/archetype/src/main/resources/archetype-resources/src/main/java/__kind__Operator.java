@@ -3,7 +3,7 @@ package ${package};
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -37,9 +37,9 @@ public final class ${kind}Operator {
 
     static Operator operator() {
         return Operator.named("${artifactId}")
-                .crd(Crd.hub(KIND).revision(1))
-                .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile("page", ${kind}Operator::reconcile))
-                .options(ControllerOptions.of(KIND).explicitRemoval());
+                .defaults(Defaults.V0_3)
+                .crd(Crd.hub(KIND))
+                .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile(${kind}Operator::reconcile));
     }
 
     public static void main(String[] args) {

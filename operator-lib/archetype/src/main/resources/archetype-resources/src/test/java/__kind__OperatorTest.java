@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import ${package}.${kind}Operator.${kind}Spec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
-import io.operatorlib.Step;
 import io.operatorlib.testing.CrdRevisions;
+import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.nio.file.Path;
@@ -19,8 +19,8 @@ class ${kind}OperatorTest {
     void plansAPageWithTheTitle() {
         var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Hello", "It works."))
                 .build();
-        var first = (Step.Apply) ${kind}Operator.reconcile(seen).steps().get(0);
-        var page = ((V1ConfigMap) first.object()).getData().get("index.html");
+        var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
+        var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");
         assertEquals("<h1>Hello</h1>\n<p>It works.</p>\n", page);
     }
 

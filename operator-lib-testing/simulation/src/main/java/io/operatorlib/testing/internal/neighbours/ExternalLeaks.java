@@ -64,7 +64,7 @@ final class ExternalLeaks {
                         + "\nadvice: "
                         + (hasFinalizer
                                 ? "undo these calls before the finalizer is removed"
-                                : "no resource had a finalizer: add Plan.finalizer to the plans that make these calls")
+                                : "no resource had a finalizer: undo these calls in Controller.cleanup, which needs no Plan.finalizer")
                         + ". If something is meant to stay, let the expectation accept it");
         if (!cleaned) {
             stage.notChecked("whether the deletion undoes " + named + ", for which it made no external call");

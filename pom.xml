@@ -24,6 +24,7 @@
     <module>operator-lib-testing</module>
     <module>postgres-operator-sketch</module>
     <module>operator-lib/engine-tests</module>
+    <module>operator-lib/fabric8</module>
     <module>operator-lib/spring-boot-starter</module>
     <module>operator-lib-testing/spring-boot-test</module>
     <module>operator-lib/archetype</module>

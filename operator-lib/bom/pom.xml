@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.operatorlib</groupId>
+        <artifactId>operator-lib-fabric8</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.operatorlib</groupId>
         <artifactId>operator-lib-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

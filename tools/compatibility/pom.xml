@@ -48,6 +48,11 @@
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib-fabric8</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
       <artifactId>crash-test</artifactId>
       <scope>test</scope>
     </dependency>
@@ -59,6 +64,18 @@
     </dependency>
 
     <!-- optional or provided in those modules, and their signatures name them -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client-api</artifactId>
+      <version>${fabric8.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-extended</artifactId>

@@ -98,6 +98,17 @@ public final class ControllerOptions {
     }
 
     /**
+     * Stores the status as the plan gives it, for an API that has its own format of conditions, or none. The library then adds neither
+     * its conditions nor {@code observedGeneration}, and reports failures as Warning Events.
+     *
+     * <p>It still makes two corrections. An unchanged condition keeps its stored {@code lastTransitionTime}, and {@code Ready=True}
+     * becomes {@code Unknown} if a step fails, or the plan stops to wait.
+     */
+    public ControllerOptions plainStatus() {
+        return with(EngineSettings.Flag.PLAIN_STATUS);
+    }
+
+    /**
      * Declares that no mapper or predicate connects a resource with an object in another namespace. A namespace that the operator
      * {@linkplain Operator#skipForbiddenNamespaces skips} then leaves nothing {@linkplain Observed#unknown unknown} in the others.
      */

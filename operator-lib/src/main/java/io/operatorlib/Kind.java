@@ -24,7 +24,8 @@ public record Kind<S, T>(
 
     /**
      * A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another. Logs a warning for
-     * each of Jackson's annotations that the library cannot honour.
+     * each of Jackson's annotations that the library cannot honour. For classes that were written for fabric8, use
+     * {@code Fabric8.kind} of the module operator-lib-fabric8.
      */
     public static <S, T> Kind<S, T> of(String group, String version, String kind, Class<S> spec, Class<T> status) {
         JacksonCheck.check(spec);

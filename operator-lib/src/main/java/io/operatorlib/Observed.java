@@ -124,7 +124,7 @@ public final class Observed<S, T> {
 
     /**
      * The stored status, for reporting what changed. Do not base decisions on it: any client may have written it, and it
-     * may be outdated.
+     * may be outdated. It is also empty if it does not fit its type: with {@link Defaults#V0_3}, {@link #unknown} then says so.
      */
     public Optional<T> status() {
         return Optional.ofNullable(resource.status());

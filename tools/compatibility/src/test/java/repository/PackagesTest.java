@@ -14,6 +14,7 @@ class PackagesTest {
     @ValueSource(
             strings = {
                 "operator-lib",
+                "operator-lib/fabric8",
                 "operator-lib-testing/apiserver",
                 "operator-lib-testing/simulation",
                 "operator-lib-testing/local-cluster"

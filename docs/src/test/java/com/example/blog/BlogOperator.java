@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -16,28 +17,21 @@ import io.operatorlib.crd.Crd;
 
 /** The operator that replaces {@link FormerBlogOperator}. */
 final class BlogOperator {
-    // region kind
     static final Kind<BlogSpec, BlogStatus> BLOG =
             Kind.of("example.com", "v1", "Blog", BlogSpec.class, BlogStatus.class);
 
     static final Crd CRD = Crd.hub(BLOG).adoptExisting();
-    // endregion
 
     private BlogOperator() {}
 
-    // region child
     static <K extends KubernetesObject> K child(Observed<?, ?> seen, HasMetadata model, Class<K> type) {
         K child = JSON.deserialize(Serialization.asJson(model), type);
         child.getMetadata().addOwnerReferencesItem(seen.ownerReference());
         return child;
     }
-    // endregion
 
-    // region reconcile
     static Plan<BlogStatus> reconcile(Observed<BlogSpec, BlogStatus> seen) {
-        if (seen.deleting()) {
-            return Plan.withoutStatus(); // the steps of cleanup go here
-        }
+
         String namespace = seen.meta().namespace();
         String name = seen.meta().name();
         var status = new BlogStatus();
@@ -46,20 +40,18 @@ final class BlogOperator {
                 .apply(child(seen, BlogChildren.deployment(namespace, name, seen.spec()), V1Deployment.class))
                 .apply(child(seen, BlogChildren.service(namespace, name), V1Service.class));
     }
-    // endregion
 
-    // region operator
     static Operator operator() {
         return Operator.named("blog-operator")
+                .defaults(Defaults.V0_3)
                 .crd(CRD)
                 .controller(Controller.of(BLOG)
                         .owns(V1Deployment.class)
                         .owns(V1Service.class)
-                        .finalizer("blogs.example.com/finalizer")
+                        .cleanup("blogs.example.com/finalizer", seen -> Plan.withoutStatus())
                         .reconcile(BlogOperator::reconcile))
                 .options(ControllerOptions.of(BLOG)
                         .adoptFieldsOf("blogreconciler", "fabric8-kubernetes-client")
                         .adoptOwnerless(V1Service.class));
     }
-    // endregion
 }

@@ -6,7 +6,6 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 
-// region spec
 public class BlogSpec {
     @Required
     public String title;
@@ -18,4 +17,3 @@ public class BlogSpec {
 
     public ResourceRequirements resources;
 }
-// endregion

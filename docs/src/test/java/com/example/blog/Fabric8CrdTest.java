@@ -158,12 +158,10 @@ class Fabric8CrdTest {
     }
 
     @Test
-    void theCrdOfThePageBreaksNothing(@TempDir Path folder) throws IOException {
+    void theCrdOfBlogsBreaksNothing(@TempDir Path folder) throws IOException {
         String installedJson = generated(FormerBlogOperator.Blog.class, folder);
-        // region compare
         var report = CrdCompatibility.between(installedJson, BlogOperator.CRD);
         assertThat(report.changes(Impact.BREAKING)).isEmpty();
-        // endregion
     }
 
     @Test

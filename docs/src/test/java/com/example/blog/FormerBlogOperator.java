@@ -44,7 +44,6 @@ public final class FormerBlogOperator {
         }
     }
 
-    // region reconciler
     @Workflow(dependents = {@Dependent(type = BlogDeployment.class), @Dependent(type = BlogService.class)})
     public static class BlogReconciler implements Reconciler<Blog>, Cleaner<Blog> {
         @Override
@@ -57,7 +56,6 @@ public final class FormerBlogOperator {
             return DeleteControl.defaultDelete();
         }
     }
-    // endregion
 
     private static Blog withStatus(Blog blog) {
         var status = new BlogStatus();

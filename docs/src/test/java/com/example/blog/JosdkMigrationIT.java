@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Programs;
 
-/** The page on migration, with the real JOSDK, fabric8's CRD generator and a real kube-apiserver. */
+/** Replaces JOSDK's dependent resources and a CRD of fabric8's generator on a real kube-apiserver, without operator-lib-fabric8. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JosdkMigrationIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);

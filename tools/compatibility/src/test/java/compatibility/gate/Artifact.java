@@ -10,6 +10,7 @@ import org.objectweb.asm.tree.ClassNode;
 enum Artifact {
     OPERATOR_LIB("operator-lib", "io.operatorlib"),
     OPERATOR_LIB_TESTING("operator-lib-testing", "io.operatorlib.testing"),
+    OPERATOR_LIB_FABRIC8("operator-lib-fabric8", "io.operatorlib.fabric8"),
     OPERATOR_LIB_SPRING("operator-lib-spring", "io.operatorlib.spring"),
     CRASH_TEST("crash-test", "io.operatorlib.crashtest"),
     ETCD_OPERATOR("etcd-operator", "io.operatorlib.etcd"),

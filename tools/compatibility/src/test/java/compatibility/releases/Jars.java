@@ -28,8 +28,15 @@ final class Jars {
 
     private Jars() {}
 
-    /** Today's product with its dependencies. It needs Failsafe: Surefire may have folders instead of jars. */
+    /** What programs of the releases run on. They lack the module for fabric8, which changes how classes are read. */
     static List<Path> today() {
+        return todayWithAllModules().stream()
+                .filter(jar -> !artifactId(jar).equals("operator-lib-fabric8"))
+                .toList();
+    }
+
+    /** Today's product with its dependencies. It needs Failsafe: Surefire may have folders instead of jars. */
+    static List<Path> todayWithAllModules() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(entry ->

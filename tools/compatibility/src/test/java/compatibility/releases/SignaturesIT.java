@@ -16,7 +16,8 @@ class SignaturesIT {
     @MethodSource("testsupport.Releases#all")
     void noPublicSignatureHasChanged(Release release) throws Exception {
         List<Path> released = Jars.product(release);
-        Map<Boolean, List<Path>> isProduct = Jars.today().stream().collect(Collectors.partitioningBy(Jars::isProduct));
+        Map<Boolean, List<Path>> isProduct =
+                Jars.todayWithAllModules().stream().collect(Collectors.partitioningBy(Jars::isProduct));
         List<Path> libraries = Jars.concat(isProduct.get(false), Jars.libraries(release));
 
         assertThat(released)

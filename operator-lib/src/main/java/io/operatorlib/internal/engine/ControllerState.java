@@ -39,7 +39,8 @@ final class ControllerState<S, T> {
                 context.caches,
                 context.visible(KindRef.of(controller.kind())),
                 context.client,
-                context.scheduler);
+                context.scheduler,
+                context.settings.defaults());
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

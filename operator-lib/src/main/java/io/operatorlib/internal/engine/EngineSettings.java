@@ -49,6 +49,7 @@ public record EngineSettings(
     public enum Flag {
         EXPLICIT_REMOVAL,
         WITHIN_NAMESPACE,
+        PLAIN_STATUS,
         /** Each event causes a reconcile, and each apply a comparison. */
         NO_SHORTCUTS
     }

@@ -29,6 +29,7 @@ import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlanExecutor;
 import io.operatorlib.internal.engine.records.Memory;
+import io.operatorlib.internal.engine.status.StatusForm;
 import io.operatorlib.internal.engine.status.StatusWriter;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.engine.versions.PreservedValues;
@@ -104,9 +105,11 @@ final class KeyReconciler<S, T> {
                 context.applier(controller));
         this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
-        this.executor = createExecutor(controller, context, writer, verified, state.poller);
+        var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
+        this.executor = createExecutor(controller, form, context, writer, verified, state.poller);
         this.status = new StatusWriter<>(
                 controller,
+                form,
                 context.codec,
                 context.caches,
                 writer,
@@ -116,6 +119,7 @@ final class KeyReconciler<S, T> {
 
     private static <S, T> PlanExecutor<S, T> createExecutor(
             Controller<S, T> controller,
+            StatusForm form,
             EngineContext context,
             Writer writer,
             VerifiedApplies verified,
@@ -123,7 +127,7 @@ final class KeyReconciler<S, T> {
         Defaults defaults = context.settings.defaults();
         boolean infers = defaults == Defaults.V0_2;
         boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
-        var memory = new Memory(controller.kind(), writer, defaults);
+        var memory = new Memory(controller.kind(), form, writer, defaults);
         var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory);
         return new PlanExecutor<>(
                 controller,
@@ -179,6 +183,8 @@ final class KeyReconciler<S, T> {
                     state.poller::shown,
                     gaps(key),
                     seen -> completeObservation(attempt, seen));
+            snapshot.flatMap(from -> state.observer.incompleteReads().checkSpec(kind, from.object()))
+                    .ifPresent(problem -> attempt.warn("ValuesNotRead", problem));
             held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
             // a move would count as the user's edit that ends a hold
             if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {

@@ -69,7 +69,7 @@ public final class BeanProperty implements AnnotatedElement {
         return fields(type).map(BeanProperty::new).toList();
     }
 
-    private static Stream<Field> fields(Class<?> type) {
+    static Stream<Field> fields(Class<?> type) {
         return hierarchy(type).stream()
                 .flatMap(declaring -> Arrays.stream(declaring.getDeclaredFields()))
                 .filter(field ->

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between JSON trees and Java values: the model classes of client-java, records, sealed interfaces of records,
- * beans, and Immutables values, whose Gson factories are found as services.
+ * beans, and Immutables values, whose Gson factories are found as services. {@link ForeignClasses} go to fabric8.
  *
  * <p>Reading ignores unknown fields at every level. The adapters of client-java do not, so none of them is used.
  * Writing omits nulls. It omits an empty collection only where an absent one means the same: see {@link RecordAdapters}
@@ -114,7 +114,8 @@ public final class Codec {
                 .registerTypeAdapter(
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
-                        Adapters.passedOver());
+                        Adapters.passedOver())
+                .registerTypeAdapterFactory(new ForeignClasses());
         ServiceLoader.load(TypeAdapterFactory.class, Codec.class.getClassLoader())
                 .forEach(builder::registerTypeAdapterFactory);
         return builder.create();
@@ -135,7 +136,9 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit
      */
     public <T> T decode(Class<T> type, String json) {
-        return readRequired(() -> gson.getAdapter(type).fromJson(json), "");
+        return ForeignClasses.findDeclared(type).isPresent()
+                ? decode(type, Json.parse(json))
+                : readRequired(() -> gson.getAdapter(type).fromJson(json), "");
     }
 
     /**
@@ -144,7 +147,13 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit, starting with the path
      */
     public Object decode(Type type, JsonElement json, String root) {
-        return readRequired(() -> gson.getAdapter(TypeToken.get(type)).fromJsonTree(json), root);
+        // not an adapter: Gson keeps those, and a type may be declared after its first use
+        var foreign = ForeignClasses.findDeclared(type);
+        return readRequired(
+                () -> foreign.isPresent()
+                        ? foreign.get().read(type, json)
+                        : gson.getAdapter(TypeToken.get(type)).fromJsonTree(json),
+                root);
     }
 
     @FunctionalInterface
@@ -168,17 +177,19 @@ public final class Codec {
     }
 
     /**
-     * Reads an object of a kind. An invalid status, which a user or an older version may have written, is read as no
-     * status. So it never prevents a reconcile, and the next status write replaces it.
+     * Reads an object of a kind. An invalid status, which a user or an older version may have written, is left out, so
+     * that it never prevents a reconcile. {@link #findStatusProblem} tells it from an absent one.
      *
      * @throws CodecException naming the field of the metadata or the spec that does not fit
      */
-    @SuppressWarnings("unchecked") // the types of a kind are those that it was created with
+    @SuppressWarnings({"unchecked", "NullAway"}) // a kind has the types that it was created with, and a Void is null
     public <S, T> Resource<S, T> resource(Kind<S, T> kind, JsonObject object) {
-        S spec = (S)
-                (whole(kind.spec())
-                        ? decode(kind.spec(), object, "")
-                        : decode(kind.spec(), Json.object(object, "spec"), "spec"));
+        S spec = kind.spec() == Void.class
+                ? null
+                : (S)
+                        (whole(kind.spec())
+                                ? decode(kind.spec(), object, "")
+                                : decode(kind.spec(), Json.object(object, "spec"), "spec"));
         return new Resource<>(meta(object), spec, (T) status(kind.status(), object));
     }
 
@@ -197,6 +208,29 @@ public final class Codec {
             return decode(type, status, "status");
         } catch (CodecException e) {
             return null;
+        }
+    }
+
+    /** Why the status of an object cannot be read; empty if it can, or if no plan has reported its fields yet. */
+    public Optional<String> findStatusProblem(Kind<?, ?> kind, JsonObject object) {
+        JsonElement status = Json.at(object, "status");
+        if (status == null || kind.status() == Void.class) {
+            return Optional.empty();
+        }
+        Optional<String> problem = findProblem(kind.status(), status);
+        // the library writes these two by itself, and then the required fields are missing
+        boolean unreported = status instanceof JsonObject fields
+                && List.of("conditions", "observedGeneration").containsAll(fields.keySet())
+                && findProblem(kind.status(), new JsonObject()).isPresent();
+        return unreported ? Optional.empty() : problem;
+    }
+
+    private Optional<String> findProblem(Type type, JsonElement status) {
+        try {
+            decode(type, status, "status");
+            return Optional.empty();
+        } catch (CodecException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -250,13 +284,18 @@ public final class Codec {
     }
 
     /** Writes a value as a tree. */
-    public JsonElement encode(Object value) {
-        return gson.toJsonTree(value);
+    public JsonElement encode(@Nullable Object value) {
+        return value == null ? JsonNull.INSTANCE : encode(value, value.getClass(), gson);
+    }
+
+    private static JsonElement encode(Object value, Type type, Gson typed) {
+        var foreign = ForeignClasses.findDeclared(type);
+        return foreign.isPresent() ? typed.toJsonTree(foreign.get().write(value)) : typed.toJsonTree(value, type);
     }
 
     /** Writes a value as its declared type: one of a sealed interface names its variant. */
     public JsonElement encode(Object value, Type type) {
-        return gson.toJsonTree(value, type);
+        return encode(value, type, gson);
     }
 
     /** Tells whether a type is a sealed interface in the form of {@link UnionShape}. */
@@ -318,7 +357,7 @@ public final class Codec {
             collection.forEach(inner -> array.add(encodeVerbatim(inner, typed)));
             return StableOrder.of(collection, array);
         }
-        return value instanceof JsonElement json ? json : typed.toJsonTree(value);
+        return value instanceof JsonElement json ? json : encode(value, value.getClass(), typed);
     }
 
     /** The JSON strings of an enum's constants. */

@@ -11,7 +11,7 @@ public final class CodecException extends RuntimeException {
         this(path, problem, null);
     }
 
-    CodecException(String path, String problem, @org.jspecify.annotations.Nullable Throwable cause) {
+    public CodecException(String path, String problem, @org.jspecify.annotations.Nullable Throwable cause) {
         super(path.isEmpty() ? problem : path + ": " + problem, cause);
         this.path = path;
         this.problem = problem;

@@ -152,7 +152,7 @@ public final class JacksonCheck {
     }
 
     private void visit(Type type) {
-        if (!seen.add(type)) {
+        if (!seen.add(type) || (entersBeans && ForeignClasses.includes(type))) {
             return;
         }
         if (type instanceof ParameterizedType generic) {
@@ -251,7 +251,7 @@ public final class JacksonCheck {
         }
     }
 
-    private static boolean setsMore(Annotation annotation) {
+    static boolean setsMore(Annotation annotation) {
         Set<String> allowed = ATTRIBUTES.get(annotation.annotationType().getSimpleName());
         return allowed != null
                 && Arrays.stream(annotation.annotationType().getDeclaredMethods())

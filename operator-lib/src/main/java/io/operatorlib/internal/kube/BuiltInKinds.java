@@ -174,6 +174,19 @@ public final class BuiltInKinds {
                 : Optional.empty();
     }
 
+    /** The model class of a kind; empty if it is not built in, or if this version of client-java lacks it. */
+    public static Optional<Class<? extends KubernetesObject>> findModel(KindRef kind) {
+        if (known(kind).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Class<?> model = Class.forName("io.kubernetes.client.openapi.models." + className(kind));
+            return Optional.of(model.asSubclass(KubernetesObject.class));
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
     /** The built-in kind with the same group, version and name. */
     public static Optional<KindRef> known(KindRef kind) {
         return Optional.ofNullable(BY_CLASS.get(className(kind))).filter(kind::equals);

@@ -3,6 +3,8 @@ package io.operatorlib.internal.engine.observe;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
+import io.operatorlib.CustomObject;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Kind;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Makes observations: what the caches hold for one resource, for its reconciler and its sources of external state. */
@@ -46,6 +49,7 @@ public final class Observer<S, T> {
     private final KubeClient client;
     private final Scheduler scheduler;
     private final UnownedSecrets secrets;
+    private final IncompleteReads incompleteReads;
     private final List<Controller.Observation<S, T, ?>> polled;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
     private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
@@ -57,7 +61,9 @@ public final class Observer<S, T> {
             Caches caches,
             SelectedNamespaces namespaces,
             KubeClient client,
-            Scheduler scheduler) {
+            Scheduler scheduler,
+            Defaults defaults) {
+        this.incompleteReads = new IncompleteReads(codec, defaults);
         this.controller = controller;
         this.reader = new ObjectReader(codec);
         this.caches = caches;
@@ -93,11 +99,48 @@ public final class Observer<S, T> {
             JsonObject object = stored.json();
             var children = new ArrayList<Children<?>>();
             var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add);
-            gaps.all().forEach(seen::unknown);
+            Gaps missing = gaps.plus(findUnreadableStatuses(seen.build(), object));
+            missing.all().forEach(seen::unknown);
             more.accept(seen);
             lookUp(seen);
-            return new Snapshot<>(object, seen.build(), children, gaps, () -> false);
+            return new Snapshot<>(object, seen.build(), children, missing, () -> false);
         });
+    }
+
+    /** Why the resource, or a custom resource that it owns or watches, has lost its status in an observation. */
+    private List<String> findUnreadableStatuses(Observed<S, T> seen, JsonObject resource) {
+        var found = new ArrayList<String>();
+        if (seen.status().isEmpty()) {
+            incompleteReads.checkStatus(controller.kind(), resource).ifPresent(found::add);
+        }
+        controller.owned().forEach(selection -> checkStatuses(selection, kind -> seen.owned(kind), found));
+        watched.forEach(objects -> checkStatuses(objects.selection(), kind -> seen.watched(kind), found));
+        return found;
+    }
+
+    private void checkStatuses(Selection<?, ?> selection, Function<Kind<?, ?>, List<?>> observed, List<String> found) {
+        Object declared = wholeKind(selection).orElse(null);
+        if (!(declared instanceof Kind<?, ?> kind) || kind.status() == Void.class) {
+            return;
+        }
+        Caches.KindCache cache = caches.of(WatchSelector.of(selection));
+        List<?> all = observed.apply(kind);
+        for (Object each :
+                all instanceof Children<?> children ? children.read(any -> true, Children.Read.NOTHING) : all) {
+            if (each instanceof CustomObject<?, ?> object && object.status() == null) {
+                String namespace = Objects.requireNonNullElse(object.metadata().getNamespace(), "");
+                cache.get(new ResourceKey(
+                                namespace,
+                                Objects.requireNonNull(object.metadata().getName())))
+                        .flatMap(cache::withContent)
+                        .flatMap(stored -> incompleteReads.checkStatus(kind, stored.json()))
+                        .ifPresent(found::add);
+            }
+        }
+    }
+
+    public IncompleteReads incompleteReads() {
+        return incompleteReads;
     }
 
     private void lookUp(Observed.Builder<S, T> builder) {

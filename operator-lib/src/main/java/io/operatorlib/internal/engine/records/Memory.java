@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.status.StatusDocument;
+import io.operatorlib.internal.engine.status.StatusForm;
 import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
@@ -48,15 +49,15 @@ public final class Memory {
     private static final Logger LOG = Loggers.get(Memory.class);
 
     private final KindRef kind;
-    private final boolean hasConditions;
+    private final StatusForm form;
     private final boolean writesUid;
     private final Writer writer;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    public Memory(Kind<?, ?> kind, Writer writer, Defaults defaults) {
+    public Memory(Kind<?, ?> kind, StatusForm form, Writer writer, Defaults defaults) {
         this.writesUid = defaults != Defaults.V0_2;
         this.kind = KindRef.of(kind);
-        this.hasConditions = StatusDocument.open(kind);
+        this.form = form;
         this.writer = writer;
     }
 
@@ -157,9 +158,10 @@ public final class Memory {
 
     private void write(ReconcileAttempt attempt, ObjectRef target, JsonObject stored, RememberedValues wanted) {
         String copy = wanted.toCopy();
+        boolean hasConditions = form.isOpen();
         boolean fits = hasConditions && copy.length() <= LONGEST_COPY;
         if (!fits) {
-            warn(hasConditions ? "they exceed " + LONGEST_COPY + " characters" : "its status has no conditions");
+            warn(hasConditions ? "they exceed " + LONGEST_COPY + " characters" : "its status has no place for a copy");
         }
         JsonObject resource = fits ? writeCopy(attempt, target, stored, copy) : stored;
         JsonObject annotations = wanted.toPatch(resource);
@@ -179,13 +181,21 @@ public final class Memory {
             return resource;
         }
         JsonObject status = StatusDocument.withCopy(resource, copy);
+        if (writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS_COPY, status, resource)) {
+            return resource;
+        }
         try {
-            return writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, resource)
-                    ? resource
-                    : writer.status(attempt, target, resource, status, List.of("conditions"));
+            JsonObject result = writer.status(attempt, target, resource, status, List.of("conditions"));
+            if (!copy.equals(RememberedValues.storedCopy(result))) {
+                writer.noOpWrites().remember(target, NoOpWriteCache.Part.STATUS_COPY, status, result);
+            }
+            return result;
         } catch (ApiException e) {
             if (!NO_PLACE.contains(e.code())) {
                 throw e;
+            }
+            if (e.reason().equals("Invalid")) {
+                writer.noOpWrites().remember(target, NoOpWriteCache.Part.STATUS_COPY, status, resource);
             }
             warn(e.status());
             return resource;

@@ -9,8 +9,6 @@ import io.operatorlib.Outcome;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.BuiltInKinds;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.kube.Texts;
 import java.lang.reflect.ParameterizedType;
@@ -64,7 +62,7 @@ public final class StatusDocument {
      * A status in which nothing is reported yet.
      *
      * @param own tells whether the condition of a type is this controller's
-     * @param open see {@link #open}
+     * @param open see {@link StatusForm#isOpen}
      * @param generation the generation that was observed
      */
     StatusDocument(
@@ -110,7 +108,8 @@ public final class StatusDocument {
         }
         if (open) {
             String given = Json.text(condition, TRANSITION);
-            condition.addProperty(TRANSITION, since(condition).orElse(given.isEmpty() ? timestamp() : given));
+            condition.addProperty(
+                    TRANSITION, findTransition(stored, condition).orElse(given.isEmpty() ? timestamp() : given));
             condition.addProperty(GENERATION, Json.number(generation, condition, GENERATION));
             condition.addProperty("message", shortenMessage(Json.text(condition, "message")));
         }
@@ -125,7 +124,7 @@ public final class StatusDocument {
         if (open) { // most built-in conditions have no such field
             json.addProperty(GENERATION, generation);
         }
-        json.addProperty(TRANSITION, since(json).orElseGet(this::timestamp));
+        json.addProperty(TRANSITION, findTransition(stored, json).orElseGet(this::timestamp));
         json.addProperty("reason", condition.reason());
         json.addProperty("message", shortenMessage(condition.message()));
         reported.put(condition.type(), json);
@@ -208,7 +207,8 @@ public final class StatusDocument {
         return fields;
     }
 
-    private Optional<String> since(JsonObject condition) {
+    /** The stored time of a condition, if its value has not changed. */
+    static Optional<String> findTransition(JsonObject stored, JsonObject condition) {
         return condition(stored, Json.text(condition, "type"))
                 .filter(before -> Json.text(before, "status").equals(Json.text(condition, "status")))
                 .map(before -> Json.text(before, TRANSITION))
@@ -219,7 +219,7 @@ public final class StatusDocument {
         return now.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private static boolean holds(JsonObject condition) {
+    static boolean holds(JsonObject condition) {
         return Json.text(condition, "status").equals(Condition.Status.TRUE.text());
     }
 
@@ -245,7 +245,7 @@ public final class StatusDocument {
                 .isPresent();
     }
 
-    private static String message(Outcome.Failed failed) {
+    static String message(Outcome.Failed failed) {
         return shortenMessage(failed.step() + ": " + failed.message());
     }
 
@@ -254,15 +254,20 @@ public final class StatusDocument {
         return Json.number(0, object, "status", GENERATION);
     }
 
-    /**
-     * Tells whether the engine may add its condition and {@code observedGeneration} to the status of a kind. A model class of
-     * client-java has a fixed schema.
-     */
-    public static boolean open(Kind<?, ?> kind) {
-        return kind.status() != Void.class
-                && !(kind.status() instanceof Class<?> type
-                        && type.getName().startsWith("io.kubernetes.client.openapi.models."))
-                && BuiltInKinds.known(KindRef.of(kind)).isEmpty();
+    /** A copy of a status without the times of its conditions. */
+    static JsonObject withoutTimes(JsonObject status) {
+        JsonObject copy = status.deepCopy();
+        Json.objects(copy, CONDITIONS).forEach(condition -> condition.remove(TRANSITION));
+        return copy;
+    }
+
+    /** A type that several conditions of a planned status have. */
+    static Optional<String> findRepeatedType(JsonObject status) {
+        var types = new TreeSet<String>();
+        return Json.objects(status, CONDITIONS).stream()
+                .map(condition -> Json.text(condition, "type"))
+                .filter(type -> !types.add(type))
+                .findFirst();
     }
 
     /**
@@ -301,7 +306,7 @@ public final class StatusDocument {
         return List.copyOf(names);
     }
 
-    private static String shortenMessage(String message) {
+    static String shortenMessage(String message) {
         if (Texts.shortened(message, LONGEST_MESSAGE).length() == message.length()) {
             return message;
         }

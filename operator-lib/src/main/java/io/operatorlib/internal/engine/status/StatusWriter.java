@@ -27,13 +27,14 @@ import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -58,11 +59,14 @@ public final class StatusWriter<S, T> {
     /** A controller has a few types of conditions. More than this many are names of objects. */
     private static final int MOST_TYPES = 1_000;
 
+    /** Short, because the status still shows a failure that has ended. */
+    private static final Duration AFTER_RECOVERY = Duration.ofMillis(100);
+
     private static final Logger LOG = Loggers.get(StatusWriter.class);
 
     private final Kind<S, T> kind;
     private final Set<String> finalizers;
-    private final boolean open;
+    private final StatusForm form;
     private final boolean custom;
     private final Codec codec;
     private final Writer writer;
@@ -76,6 +80,7 @@ public final class StatusWriter<S, T> {
 
     public StatusWriter(
             Controller<S, T> controller,
+            StatusForm form,
             Codec codec,
             Caches caches,
             Writer writer,
@@ -84,8 +89,10 @@ public final class StatusWriter<S, T> {
         this.readyDespite = readyDespite;
         this.kind = controller.kind();
         this.finalizers = Set.copyOf(controller.finalizers());
-        StatusDocument.checkOwnConditions(kind);
-        this.open = StatusDocument.open(kind);
+        if (!form.isPlain()) {
+            StatusDocument.checkOwnConditions(kind);
+        }
+        this.form = form;
         this.custom = BuiltInKinds.known(KindRef.of(kind)).isEmpty();
         this.codec = codec;
         this.writer = writer;
@@ -123,19 +130,16 @@ public final class StatusWriter<S, T> {
             ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, ReconcileResult result) {
         attempt.begin(STATUS);
         boolean failed = outcome instanceof Outcome.Failed;
-        boolean silent = plan.status() == null && plan.conditions().isEmpty();
+        boolean silent = isSilent(plan);
         try {
             boolean adopted = adoptFields(attempt, from.object());
-            if (silent && (!open || (plan.steps().isEmpty() && !failed))) {
+            if (silent && (!form.isOpen() || (plan.steps().isEmpty() && !failed))) {
                 return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
             }
-            Stored stored = store(attempt, from.object(), outcome, status -> {
-                if (!silent) {
-                    status.plan(plan.status() == null ? null : codec.encodeObject(plan.status()), plan.conditions());
-                }
-            });
+            Stored stored = store(attempt, from.object(), outcome, plan);
             boolean changed = adopted || stored.changed();
-            return new Written(changed ? result.withEffect(STATUS) : result, Optional.empty(), stored.hides(outcome));
+            ReconcileResult next = requeueAfterRecovery(from, outcome, result);
+            return new Written(changed ? next.withEffect(STATUS) : next, Optional.empty(), stored.hides(outcome));
         } catch (ApiException e) {
             if (e.conflict()) {
                 return Written.of(result.withoutStatus(new End.Stale(e.status())));
@@ -154,9 +158,18 @@ public final class StatusWriter<S, T> {
         }
     }
 
+    /** A plain status may report the last outcome. No write of {@code Reconciled} starts the reconcile that ends that report. */
+    private ReconcileResult requeueAfterRecovery(Snapshot<S, T> from, Outcome outcome, ReconcileResult result) {
+        boolean recovered = from.seen().lastOutcome() instanceof Outcome.Failed && outcome instanceof Outcome.Done;
+        return form.isPlain() && recovered && result.end() instanceof End.Done done
+                ? result.withEnd(new End.Done(Optional.of(AFTER_RECOVERY), done.repeatAfter()))
+                : result;
+    }
+
     /** Lets a status be written again of which the API server has dropped fields. */
     public void forgetDroppedFields() {
         writer.noOpWrites().forget(NoOpWriteCache.Part.STATUS);
+        writer.noOpWrites().forget(NoOpWriteCache.Part.STATUS_COPY);
     }
 
     /** Takes over what a replaced program has written to the resource, and tells whether there was something. */
@@ -223,11 +236,11 @@ public final class StatusWriter<S, T> {
      * @param object the resource; empty if it does not exist
      */
     public Report writeWithoutPlan(ReconcileAttempt attempt, Optional<JsonObject> object, Outcome.Failed outcome) {
-        if (object.isEmpty() || !open) {
+        if (object.isEmpty() || !form.isOpen()) {
             return object.isEmpty() ? Report.UNNECESSARY : Report.HIDDEN;
         }
         try {
-            Stored stored = store(attempt, object.get(), outcome, status -> {});
+            Stored stored = store(attempt, object.get(), outcome, Plan.withoutStatus());
             if (stored.hides(outcome)) {
                 return Report.HIDDEN;
             }
@@ -245,38 +258,35 @@ public final class StatusWriter<S, T> {
     }
 
     /** Merges a report into the status of the observed resource. After a conflict it does so with the current one. */
-    private Stored store(
-            ReconcileAttempt attempt, JsonObject observed, Outcome outcome, Consumer<StatusDocument> plan) {
+    private Stored store(ReconcileAttempt attempt, JsonObject observed, Outcome outcome, Plan<T> plan) {
         var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
         String uid = Json.uid(observed);
         long generation = Json.number(0, observed, "metadata", "generation");
         JsonObject object = attempt.result(target).orElse(observed);
         for (int tried = 1; ; tried++) {
             JsonObject before = Json.object(object, "status");
-            var owners = StatusOwners.of(object, this::isOwn, custom);
-            var document = new StatusDocument(
-                    before,
-                    owners,
-                    type -> owners.ownsCondition(type, reportedTypes::contains),
-                    open,
-                    generation,
-                    scheduler.now());
-            plan.accept(document);
-            complete(document, attempt, object, generation, outcome);
-            JsonObject status = document.json();
+            boolean plain = form.isPlain();
+            JsonObject status =
+                    plain ? mergePlain(object, outcome, plan) : merge(attempt, object, generation, outcome, plan);
             if (Json.equal(status, before)
-                    || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, status, object)) {
+                    || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, identify(status), object)) {
                 return new Stored(before, false);
             }
             try {
                 JsonObject result =
                         writer.status(attempt, target, object, status, StatusDocument.changedFields(before, status));
+                if (!Json.equal(status, Json.object(result, "status"))) {
+                    writer.noOpWrites().remember(target, NoOpWriteCache.Part.STATUS, identify(status), result);
+                }
                 // an equal failure of this controller changes nothing, so the other manager stays its author
                 foreignFailure(object, generation)
                         .filter(any -> foreignFailure(result, generation).isEmpty())
                         .ifPresent(failure -> overwritten.put(target.key(), failure));
                 return new Stored(Json.object(result, "status"), true);
             } catch (ApiException e) {
+                if (!plain && form.learnFrom(e, before, status)) {
+                    continue;
+                }
                 // if another resource has taken the name, the UID is not the one that the patch tests for
                 if (!e.notFound() && !e.conflict() && e.code() != UNPROCESSABLE) {
                     throw e;
@@ -289,7 +299,7 @@ public final class StatusWriter<S, T> {
                     writer.gone(attempt, target, uid);
                     throw new StaleObservationException(target.key() + " no longer exists: " + e.getMessage());
                 }
-                if (!e.conflict() || tried == ATTEMPTS) {
+                if (!e.conflict() || tried >= ATTEMPTS) {
                     throw e;
                 }
                 object = current.get();
@@ -299,6 +309,53 @@ public final class StatusWriter<S, T> {
                 }
             }
         }
+    }
+
+    /** What makes two writes the same. If the CRD drops the time of a condition, each reconcile would send a later one. */
+    private JsonObject identify(JsonObject status) {
+        return custom ? StatusDocument.withoutTimes(status) : status;
+    }
+
+    private JsonObject merge(
+            ReconcileAttempt attempt, JsonObject object, long generation, Outcome outcome, Plan<T> plan) {
+        var owners = StatusOwners.of(object, this::isOwn, custom);
+        var document = new StatusDocument(
+                Json.object(object, "status"),
+                owners,
+                type -> owners.ownsCondition(type, reportedTypes::contains),
+                form.isOpen(),
+                generation,
+                scheduler.now());
+        if (!isSilent(plan)) {
+            JsonObject planned = encodeStatus(plan);
+            Optional.ofNullable(planned)
+                    .flatMap(StatusDocument::findRepeatedType)
+                    .ifPresent(type -> attempt.warn(
+                            "ConditionRepeated",
+                            "the status has several conditions of the type " + type
+                                    + ": to store all, set ControllerOptions.plainStatus"));
+            document.plan(planned, plan.conditions());
+        }
+        complete(document, attempt, object, generation, outcome);
+        return document.json();
+    }
+
+    private JsonObject mergePlain(JsonObject object, Outcome outcome, Plan<T> plan) {
+        var owners = StatusOwners.of(object, this::isOwn, custom);
+        var status = new PlainStatus(Json.object(object, "status"), owners, encodeStatus(plan), scheduler.now());
+        plan.conditions().forEach(status::report);
+        if (custom && !isSilent(plan) && outcome instanceof Outcome.Failed failed && !isHarmless(outcome)) {
+            status.doubtReady(failed);
+        }
+        return status.json();
+    }
+
+    private @Nullable JsonObject encodeStatus(Plan<T> plan) {
+        return plan.status() == null ? null : codec.encodeObject(plan.status());
+    }
+
+    private static boolean isSilent(Plan<?> plan) {
+        return plan.status() == null && plan.conditions().isEmpty();
     }
 
     /**
@@ -327,9 +384,9 @@ public final class StatusWriter<S, T> {
         if (custom) {
             document.doubtReady(
                     isHarmless(outcome) ? new Outcome.Done() : outcome,
-                    () -> open ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
+                    () -> form.isOpen() ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
         }
-        if (!open) {
+        if (!form.isOpen()) {
             return;
         }
         // A controller of this operator ends its own failure. Another manager may be gone, as after a restore from a

@@ -43,7 +43,9 @@ public final class NoOpWriteCache {
         APPLIED,
         /** All but the status, as patched. */
         PATCHED,
-        STATUS
+        STATUS,
+        /** The copy of the remembered values in the status. */
+        STATUS_COPY
     }
 
     /** Remembers the result of a request. */
@@ -85,7 +87,7 @@ public final class NoOpWriteCache {
     private static Value value(Part part, JsonObject sent, JsonObject object) {
         return new Value(
                 Fingerprint.of(sent),
-                part == Part.STATUS ? status(object) : Fingerprint.withoutStatus(object),
+                part == Part.STATUS || part == Part.STATUS_COPY ? status(object) : Fingerprint.withoutStatus(object),
                 Fingerprint.of(Json.array(List.of(Json.uid(object), Json.resourceVersion(object)))));
     }
 

@@ -211,14 +211,10 @@ public final class Writer {
         // the server takes it as a precondition, and answers 409
         operations.add(
                 operation("replace", "/metadata/resourceVersion", new JsonPrimitive(Json.resourceVersion(object))));
-        JsonObject result = send(
+        return send(
                 attempt,
                 target,
                 () -> client.jsonPatch(target.kind(), target.key(), "status", operations, statusManager()));
-        if (!Json.equal(status, Json.object(result, "status"))) {
-            noOpWrites.remember(target, NoOpWriteCache.Part.STATUS, status, result);
-        }
-        return result;
     }
 
     /** The field manager under which the controller writes the status. */

@@ -1,0 +1,224 @@
+package com.example.shop;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.ConfigurationService;
+import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import testsupport.Programs;
+
+/**
+ * The page on migration, with the real JOSDK and a real kube-apiserver. That server runs no pods. The test compares the UID and
+ * the spec of the Deployment instead, since Kubernetes restarts pods only if one of them changes.
+ */
+class ShopMigrationIT {
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final PatchContext MERGE = new PatchContext.Builder()
+            .withPatchType(PatchType.JSON_MERGE)
+            .withFieldManager("user")
+            .build();
+
+    private final Accounts billing = new Accounts();
+    private KubeApiServerProcess server;
+    private KubernetesClient user;
+    private Operator josdk;
+    private RunningOperator port;
+
+    @BeforeEach
+    void startServer() throws Exception {
+        server = new KubeApiServerProcess(Programs.kubernetes());
+        user = connect();
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        if (josdk != null) {
+            josdk.stop();
+        }
+        if (port != null) {
+            port.stop(DEADLINE);
+        }
+        if (server != null) {
+            user.close();
+            server.close();
+        }
+    }
+
+    @Test
+    void thePortTakesOverTheLeaseAndTheChildrenAndHandsThemBack() throws Exception {
+        Resource<CustomResourceDefinition> crd =
+                user.apiextensions().v1().customResourceDefinitions().load(Shop.class.getResource("/crd.yaml"));
+        var published = crd.create().getSpec();
+        await(
+                "Shops are served",
+                () -> crd.get().getStatus().getConditions().stream()
+                        .anyMatch(each -> each.getType().equals("Established")
+                                && each.getStatus().equals("True")));
+        user.resources(Shop.class)
+                .inNamespace("default")
+                .load(Shop.class.getResource("/shop.yaml"))
+                .create();
+        startJosdk();
+        awaitStatus("USD");
+        List<Object> before = describeChildren();
+
+        String preview = ShopOperator.operator(billing).dryRun(OperatorEnvironment.of(server.api()), DEADLINE);
+        assertThat(preview).contains("deployments/a").doesNotContain(".spec.template", "! ");
+        takeOver();
+        assertThat(describeChildren()).isEqualTo(before);
+        assertThat(crd.get().getSpec()).isEqualTo(published);
+
+        edit("EUR");
+        before = describeChildren();
+        assertThat(port.stop(DEADLINE)).isTrue();
+        shop().subresource("status").patch(MERGE, "{\"status\": null}");
+        startJosdk();
+        awaitStatus("EUR");
+        assertThat(describeChildren()).isEqualTo(before);
+
+        // the sample applies without force, so the port's fields have to be released
+        children().forEach(child -> user.resource(child).patch(PatchContext.of(PatchType.JSON), releaseFields(child)));
+        edit("CHF");
+
+        before = describeChildren();
+        takeOver();
+        assertThat(describeChildren()).isEqualTo(before);
+        shop().delete();
+        shop().waitUntilCondition(Objects::isNull, 1, MINUTES);
+        assertThat(billing.owners).containsExactly(Accounts.CLOSED);
+    }
+
+    private static String releaseFields(HasMetadata child) {
+        int entry = managers(child)
+                .indexOf(managers(child).stream()
+                        .filter(name -> name.startsWith("shop-operator"))
+                        .findFirst()
+                        .orElseThrow());
+        return "[{\"op\": \"remove\", \"path\": \"/metadata/managedFields/" + entry + "\"}]";
+    }
+
+    private void takeOver() throws InterruptedException {
+        port = ShopOperator.operator(billing).start(OperatorEnvironment.of(server.api()));
+        await("the port is ready", port::ready);
+        assertThat(leader()).isEqualTo("josdk");
+        assertThat(children()).allSatisfy(child -> assertThat(managers(child)).containsExactly("fabric8"));
+
+        josdk.stop();
+        await(
+                "the port has the children",
+                () -> children().stream().noneMatch(child -> managers(child).contains("fabric8"))
+                        && deployment().getMetadata().getAnnotations().containsKey("operatorlib.io/revision"));
+        assertThat(leader()).isNotEmpty().isNotEqualTo("josdk");
+    }
+
+    private void startJosdk() {
+        var election = LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration("shop-operator")
+                .withLeaseNamespace("default")
+                .withIdentity("josdk")
+                .withRetryPeriod(Duration.ofMillis(300))
+                .withExitOnStopLeading(false)
+                .build();
+        josdk = new Operator(ConfigurationService.newOverriddenConfigurationService(
+                settings -> settings.withKubernetesClient(connect()).withLeaderElectionConfiguration(election)));
+        josdk.register(new ShopReconciler(billing));
+        josdk.start();
+    }
+
+    private void edit(String currency) throws InterruptedException {
+        shop().patch(MERGE, "{\"spec\": {\"currency\": \"" + currency + "\"}}");
+        awaitStatus(currency);
+        await(
+                "the server has the currency",
+                () -> deployment()
+                        .getSpec()
+                        .getTemplate()
+                        .getMetadata()
+                        .getAnnotations()
+                        .containsValue(currency));
+    }
+
+    private void awaitStatus(String currency) throws InterruptedException {
+        await(
+                "the status has " + currency,
+                () -> new Shop.Status(currency).equals(shop().get().getStatus()));
+    }
+
+    private List<Object> describeChildren() {
+        return List.of(
+                children().stream().map(child -> child.getMetadata().getUid()).toList(),
+                children().stream()
+                        .map(child -> child.getMetadata().getOwnerReferences())
+                        .toList(),
+                deployment().getSpec(),
+                user.configMaps().inNamespace("default").withName("a").get().getData());
+    }
+
+    private List<HasMetadata> children() {
+        return List.of(
+                deployment(),
+                user.configMaps().inNamespace("default").withName("a").get(),
+                user.persistentVolumeClaims()
+                        .inNamespace("default")
+                        .withName("a")
+                        .get());
+    }
+
+    private static List<String> managers(HasMetadata object) {
+        return object.getMetadata().getManagedFields().stream()
+                .map(ManagedFieldsEntry::getManager)
+                .toList();
+    }
+
+    private Deployment deployment() {
+        return user.apps().deployments().inNamespace("default").withName("a").get();
+    }
+
+    private Resource<Shop> shop() {
+        return user.resources(Shop.class).inNamespace("default").withName("a");
+    }
+
+    private String leader() {
+        return user.leases()
+                .inNamespace("default")
+                .withName("shop-operator")
+                .get()
+                .getSpec()
+                .getHolderIdentity();
+    }
+
+    private KubernetesClient connect() {
+        return new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(server.kubeconfig()))
+                .build();
+    }
+
+    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+        long end = System.nanoTime() + DEADLINE.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - end).as(what).isNegative();
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the namespace in which the {@linkplain #keyOf keys about children} were first made
  * @param writtenFor the resource that had the values when they were last stored
- * @param uid the UID of that resource; empty if the values were stored with {@link io.operatorlib.Defaults#V0_2}
+ * @param uid the UID of that resource; empty if the values were last changed with {@link io.operatorlib.Defaults#V0_2}
  */
 public record RememberedValues(NavigableMap<String, String> values, String origin, ResourceKey writtenFor, String uid) {
     public static final String CONDITION = "Remembered";
@@ -97,6 +97,12 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
         return !Remembered.hash(copied).equals(Json.text(header, "copy"))
                 || !Json.text(copy, "name").equals(Json.text(header, "name"))
                 || !Json.text(copy, "uid").equals(Json.text(header, "uid"));
+    }
+
+    /** Tells whether the annotations were written beside a copy that the resource lacks. A new resource has no status. */
+    public static boolean hasLostCopy(JsonObject resource) {
+        return storedCopy(resource).isEmpty()
+                && !Json.text(readHeader(resource), "copy").isEmpty();
     }
 
     private static JsonObject readHeader(JsonObject resource) {

@@ -202,6 +202,22 @@ class RecordLifeTest {
     }
 
     @Test
+    void anExportFromBeforeTheNewDefaultsAsksToo() {
+        apps.start(Defaults.V0_2, databases());
+        apps.declare("a", "");
+        JsonObject export = apps.export("a", "a");
+        apps.start(Defaults.V0_3, databases());
+        assertThat(apps.export("a", "a"))
+                .as("the upgrade changes no annotation")
+                .isEqualTo(export);
+        apps.delete("a");
+
+        apps.create(export);
+
+        assertThat(apps.reconciled("a")).startsWith("False Recreated");
+    }
+
+    @Test
     void anExportThatIsDeletedWithoutAnAnswerCleansNothingUp() {
         apps.start(Defaults.V0_3, databases());
         apps.declare("a", "");

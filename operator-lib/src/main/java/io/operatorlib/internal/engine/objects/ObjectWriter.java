@@ -274,7 +274,9 @@ public final class ObjectWriter {
         if (from.meta().deleting()) {
             throw new StepRefusedException(
                     StepRefusedException.DELETING,
-                    "the resource is being deleted, so only its cleanup can create children");
+                    from.cleanup().getAsBoolean()
+                            ? "the resource is being deleted, so it cannot adopt an object that has lost its owner reference"
+                            : "the resource is being deleted, so only its cleanup can create children");
         }
         ObjectRef owner = resource(from);
         boolean shown = caches.of(owner.kind())

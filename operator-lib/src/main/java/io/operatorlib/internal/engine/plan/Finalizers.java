@@ -6,6 +6,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
@@ -87,6 +88,9 @@ public final class Finalizers<S, T> {
     /** The failure of a step, with the way out if it blocks a deletion and no retry can help. */
     Failure explain(Meta resource, String step, Exception why) {
         Failure failure = Failure.of(step, why);
+        if (why instanceof StepRefusedException own && !own.heldBack()) {
+            return new Failure(step, failure.reason(), failure.message() + describeWayOut(resource));
+        }
         String names = held(resource).collect(Collectors.joining(", "));
         if (names.isEmpty()
                 || !(why instanceof ApiException refused)

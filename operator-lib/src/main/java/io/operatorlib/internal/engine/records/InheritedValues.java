@@ -44,23 +44,22 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
         }
         RememberedValues known = RememberedValues.of(from.object());
         String uid = from.meta().uid();
-        if (known.values().isEmpty() || known.uid().equals(uid)) {
+        boolean moved = !known.writtenFor().equals(from.key());
+        boolean own = known.uid().isEmpty()
+                ? !moved && !RememberedValues.hasLostCopy(from.object())
+                : known.uid().equals(uid);
+        if (own || known.values().isEmpty()) {
             return true;
         }
-        boolean moved = !known.writtenFor().equals(from.key());
-        boolean ownWithoutUid = known.uid().isEmpty()
-                && !moved
-                && !RememberedValues.storedCopy(from.object()).isEmpty();
-        if (!ownWithoutUid && readAnnotation(RememberedValues.DISCARD).equals(uid)) {
+        if (readAnnotation(RememberedValues.DISCARD).equals(uid)) {
             memory.forget(attempt, known.values().keySet(), from);
             throw new StaleObservationException("the values of the original were discarded");
         }
-        if (ownWithoutUid
-                || isConfirmed(moved)
+        if (isConfirmed(moved)
                 || (!moved && areCheckedAnyway(known))
                 || childrenRestored.getAsBoolean()
                 || memory.hasRestoredManagers(from)) {
-            memory.repair(attempt, from);
+            memory.adopt(attempt, from);
             return true;
         }
         if (from.meta().deleting()) {

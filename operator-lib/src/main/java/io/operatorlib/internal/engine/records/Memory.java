@@ -100,6 +100,13 @@ public final class Memory {
         return !Json.resourceVersion(latest(attempt, from)).equals(Json.resourceVersion(before));
     }
 
+    /** Stores inherited values as the resource's own. */
+    void adopt(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+        if (!from.meta().deleting()) {
+            store(attempt, from, new HashMap<>(read(attempt, from).values()));
+        }
+    }
+
     /** Removes values in one write, and tells whether one of them was stored. */
     public boolean forget(ReconcileAttempt attempt, Collection<String> keys, Snapshot<?, ?> from) {
         if (Collections.disjoint(read(attempt, from).values().keySet(), keys)) {
@@ -131,7 +138,10 @@ public final class Memory {
                         attempt,
                         target,
                         resource,
-                        known.with(from.key(), writesUid || known.uid().equals(uid) ? uid : "", changes));
+                        known.with(
+                                from.key(),
+                                (writesUid && !changes.isEmpty()) || known.uid().equals(uid) ? uid : "",
+                                changes));
                 return;
             } catch (ApiException e) {
                 if (!e.conflict() && !e.notFound()) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.RealServers;
-import com.google.gson.JsonObject;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -77,7 +76,8 @@ class BesideJosdkIT {
     }
 
     private void apply(KindRef kind, String spec) {
-        await(() -> client.apply(kind, BOOKS, Json.parse("{spec: " + spec + "}"), "gitops", false));
+        await(() -> client.apply(
+                kind, BOOKS, Json.parse("{metadata: {name: books}, spec: " + spec + "}"), "gitops", false));
     }
 
     private void awaitCurrency(KindRef version, String currency) {
@@ -158,7 +158,7 @@ class BesideJosdkIT {
         client.apply(
                 KindRef.assumed("v1", "ServiceAccount"),
                 new ResourceKey("default", "default"),
-                new JsonObject(),
+                Json.parse("{metadata: {name: default}}"),
                 "test",
                 true);
         apply(pods, "{containers: [{name: worker, image: worker, resources: {requests: {cpu: 100m}}}]}");

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.ForeignClasses;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.RecordShape;
@@ -111,7 +112,10 @@ public final class InstalledSchema {
         var schemas = new TypeSchemas(names);
         for (var part : List.of(Map.entry("spec", kind.spec()), Map.entry("status", kind.status()))) {
             try {
-                schemas.of(part.getValue(), part.getKey());
+                // the fields of a class do not tell what another serializer writes
+                if (!ForeignClasses.includes(part.getValue())) {
+                    schemas.of(part.getValue(), part.getKey());
+                }
             } catch (IllegalArgumentException noSchema) {
                 // only a kind that has a Crd needs one; the members up to this point are known
             }

@@ -128,10 +128,11 @@ final class KeyReconciler<S, T> {
         boolean infers = defaults == Defaults.V0_2;
         boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
         var memory = new Memory(controller.kind(), form, writer, defaults);
-        var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory);
+        var cleanups = DeclaredFunctions.of(controller).cleanups();
+        var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory, !cleanups.isEmpty());
         return new PlanExecutor<>(
                 controller,
-                DeclaredFunctions.of(controller).cleanups(),
+                cleanups,
                 new StepRunner<>(controller, context.codec, objects, verified, context.scheduler, defaults),
                 listener,
                 context.scheduler,

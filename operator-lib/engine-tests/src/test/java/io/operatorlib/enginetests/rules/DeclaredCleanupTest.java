@@ -10,6 +10,7 @@ import static io.operatorlib.enginetests.rules.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
@@ -20,6 +21,8 @@ import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.testing.apiserver.Caller;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +68,32 @@ class DeclaredCleanupTest {
         assertThat(apps.calls).containsOnly("drop after true");
         assertThat(apps.countJobs()).isEqualTo(1);
         assertThat(apps.exists("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Orphan", "Foreground"})
+    void aCleanupThatNeedsItsServerEndsAfterEachKindOfDeletion(String propagation) {
+        apps.start(
+                Defaults.V0_3,
+                controller()
+                        .reconcile(DeclaredCleanupTest::serve)
+                        .cleanup(
+                                FINALIZER,
+                                seen -> plan().applyAndWait(server(seen, "server"))
+                                        .apply(job(seen, "backup"))));
+        apps.declare("a", "server");
+
+        apps.cluster
+                .server()
+                .handle(
+                        Caller.ADMIN,
+                        ApiRequest.of(ApiRequest.Method.DELETE, Apps.PATH + "/a")
+                                .with("propagationPolicy", propagation));
+        apps.settle();
+
+        assertThat(apps.exists("a")).as(apps.reconciled("a")).isFalse();
+        assertThat(apps.countJobs()).isEqualTo(1);
+        assertThat(apps.has(V1Deployment.class, "a-server")).isEqualTo(propagation.equals("Orphan"));
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
@@ -48,8 +49,17 @@ public final class ObjectWriter {
     private final StepTargets targets;
     private final Memory memory;
     private final PlanWarnings warnings;
+    private final boolean declaresCleanup;
 
-    public ObjectWriter(Controller<?, ?> controller, Codec codec, Caches caches, Writer writer, Memory memory) {
+    /** @param declaresCleanup whether each plan for a deleted resource is that of a {@link Controller#cleanup} */
+    public ObjectWriter(
+            Controller<?, ?> controller,
+            Codec codec,
+            Caches caches,
+            Writer writer,
+            Memory memory,
+            boolean declaresCleanup) {
+        this.declaresCleanup = declaresCleanup;
         this.controller = controller;
         this.codec = codec;
         this.caches = caches;
@@ -148,6 +158,9 @@ public final class ObjectWriter {
         try {
             writer.complete(attempt, object, desired.target(), desired.json(), live);
             if (live.isPresent()) {
+                if (staysOrphan(desired.target(), live.get(), from)) {
+                    Json.object(desired.json(), "metadata").remove("ownerReferences");
+                }
                 // while the resource is deleted with --cascade=orphan, its children lose their references for good
                 boolean adopts = ours(desired.json(), from) && !ours(live.get(), from);
                 if (adopts) {
@@ -168,6 +181,20 @@ public final class ObjectWriter {
         } catch (ApiException e) {
             throw served(desired.target(), e);
         }
+    }
+
+    /**
+     * Tells whether a cleanup applies a former child without its owner reference. The child was orphaned or restored, and an adoption
+     * would delete it with the resource. A Job is excluded, because one of an earlier resource could pass for the last backup.
+     */
+    public boolean staysOrphan(ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
+        return declaresCleanup
+                && from.meta().deleting()
+                && !target.kind().kind().equals("Job")
+                && Owners.references(live).isEmpty()
+                && ChildRecord.of(live).stream()
+                        .anyMatch(record -> record.isOf(KindRef.of(controller.kind()))
+                                && record.resource().equals(from.key()));
     }
 
     private ObjectRef resource(Snapshot<?, ?> from) {
@@ -275,7 +302,7 @@ public final class ObjectWriter {
             throw new StepRefusedException(
                     StepRefusedException.DELETING,
                     from.cleanup().getAsBoolean()
-                            ? "the resource is being deleted, so it cannot adopt an object that has lost its owner reference"
+                            ? "the resource is being deleted, so it cannot adopt the existing object: delete that, and the cleanup creates it again"
                             : "the resource is being deleted, so only its cleanup can create children");
         }
         ObjectRef owner = resource(from);

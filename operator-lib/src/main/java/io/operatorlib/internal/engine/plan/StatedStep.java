@@ -95,13 +95,25 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
                         .isPresent()) {
             return Result.DONE;
         }
-        WorkloadProgress progress =
-                job.map(live -> WorkloadProgress.of("Job", live)).orElse(WorkloadProgress.NOT_BEGUN);
+        return poll(job.map(live -> WorkloadProgress.of("Job", live)).orElse(WorkloadProgress.NOT_BEGUN), Hold.CHANGES);
+    }
+
+    /** The result for a workload whose changes may cause no reconcile. */
+    private Result poll(WorkloadProgress progress, Hold hold) {
         if (progress.complete()) {
             return Result.DONE;
         }
         run.pollIfStopped();
-        return Result.waiting(progress.message(), Hold.CHANGES);
+        return Result.waiting(progress.message(), hold);
+    }
+
+    /** A workload of a cleanup that the observation lacks, because it is no child any more. */
+    private Optional<JsonObject> findOrphan(ObjectRef target) {
+        return run.from().meta().deleting()
+                ? run.objects()
+                        .live(run.attempt(), target)
+                        .filter(live -> run.objects().staysOrphan(target, live, run.from()))
+                : Optional.empty();
     }
 
     private Result rollOut(Node.Workload workload) throws Exception {
@@ -118,7 +130,9 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         }
         Hold hold = rollout.awaited() ? Hold.ALL : Hold.CHANGES;
         if (!rollout.complete()) {
-            return Result.waiting(rollout.progress(), hold);
+            return findOrphan(target)
+                    .map(orphan -> poll(WorkloadProgress.of(target.kind().kind(), orphan), hold))
+                    .orElse(Result.waiting(rollout.progress(), hold));
         }
         // the reconciler has judged the workload before this apply, which may have undone another client's change
         boolean restarts = !isJob

@@ -86,7 +86,7 @@ class ShopMigrationIT {
 
         String preview = ShopOperator.operator(billing).dryRun(OperatorEnvironment.of(server.api()), DEADLINE);
         assertThat(preview).contains("deployments/a").doesNotContain(".spec.template", "! ");
-        takeOver();
+        takeOver(() -> {});
         assertThat(describeChildren()).isEqualTo(before);
         assertThat(crd.get().getSpec()).isEqualTo(published);
 
@@ -103,7 +103,7 @@ class ShopMigrationIT {
         edit("CHF");
 
         before = describeChildren();
-        takeOver();
+        takeOver(this::releaseLease);
         assertThat(describeChildren()).isEqualTo(before);
         shop().delete();
         shop().waitUntilCondition(Objects::isNull, 1, MINUTES);
@@ -119,18 +119,29 @@ class ShopMigrationIT {
         return "[{\"op\": \"remove\", \"path\": \"/metadata/managedFields/" + entry + "\"}]";
     }
 
-    private void takeOver() throws InterruptedException {
+    private void takeOver(Runnable afterStop) throws InterruptedException {
         port = ShopOperator.operator(billing).start(OperatorEnvironment.of(server.api()));
         await("the port is ready", port::ready);
         assertThat(leader()).isEqualTo("josdk");
         assertThat(children()).allSatisfy(child -> assertThat(managers(child)).containsExactly("fabric8"));
 
         josdk.stop();
+        afterStop.run();
         await(
                 "the port has the children",
                 () -> children().stream().noneMatch(child -> managers(child).contains("fabric8"))
                         && deployment().getMetadata().getAnnotations().containsKey("operatorlib.io/revision"));
         assertThat(leader()).isNotEmpty().isNotEqualTo("josdk");
+    }
+
+    /** Saves the second wait for the expiry of the Lease. */
+    private void releaseLease() {
+        if ("josdk".equals(leader())) {
+            user.leases()
+                    .inNamespace("default")
+                    .withName("shop-operator")
+                    .patch(MERGE, "{\"spec\": {\"holderIdentity\": \"\"}}");
+        }
     }
 
     private void startJosdk() {

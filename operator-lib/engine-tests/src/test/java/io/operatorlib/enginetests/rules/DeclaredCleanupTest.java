@@ -10,7 +10,9 @@ import static io.operatorlib.enginetests.rules.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
@@ -23,6 +25,7 @@ import io.operatorlib.enginetests.rules.Apps.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.apiserver.Caller;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,21 +142,44 @@ class DeclaredCleanupTest {
         assertThat(apps.exists("a")).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eachDeletionWaitsForAJobOfItsOwnAlthoughThatHasNoOwner(boolean created) {
+        apps.start(Defaults.V0_3, Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
+            V1Job export =
+                    Apps.plainJob(new V1ObjectMeta().name("export"), seen.spec().text());
+            return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
+        }));
+
+        for (String image : List.of("export", "export", "broken")) {
+            apps.declare("a", image);
+            apps.delete("a");
+        }
+
+        assertThat(apps.countJobs()).isEqualTo(3);
+        assertThat(apps.calls).hasSize(2);
+        assertThat(apps.reconciled("a")).startsWith("False Waiting");
+    }
+
     @Test
-    void aCleanupNoticesTheEndOfAJobThatIsNotWatched() {
+    void aResourceThatWasRescuedFromItsDeletionGetsANewLastBackup() {
         apps.start(
                 Defaults.V0_3,
-                Controller.of(APP)
+                controller()
                         .reconcile(seen -> plan())
                         .cleanup(
                                 FINALIZER,
-                                seen -> plan().apply(Apps.plainJob(new V1ObjectMeta().name("export"), "export"))));
+                                seen -> plan().apply(job(seen, "backup")).run(new Call("fail"))));
         apps.declare("a", "");
+        apps.delete("a");
+        JsonObject export = apps.export("a", "a");
+        apps.patchMetadata("a", "{'finalizers':null}");
+        apps.create(export);
+        apps.patchMetadata("a", "{'annotations':{'operatorlib.io/keep-remembered':'" + Json.uid(apps.get("a")) + "'}}");
 
         apps.delete("a");
 
-        assertThat(apps.countJobs()).isEqualTo(1);
-        assertThat(apps.exists("a")).isFalse();
+        assertThat(apps.countJobs()).isEqualTo(2);
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * taken over: see {@link Owners}.
  */
 public final class ObjectWriter {
+    private static final KindRef JOBS = BuiltInKinds.of(V1Job.class);
+
     private final Controller<?, ?> controller;
     private final Codec codec;
     private final Caches caches;
@@ -104,7 +107,10 @@ public final class ObjectWriter {
                                 + " is not known: set its apiVersion and kind, or declare the class with"
                                 + " ModelKind.of(...)"));
         var desired = DesiredObject.of(writer.client().located(kind), ObjectCodec.encode(codec, object), from.meta());
-        if (object instanceof V1Job && !WorkloadApplier.isJob(object) && desired.markCleanup(from)) {
+        if (kind.equals(JOBS)
+                && (declaresCleanup || object instanceof V1Job)
+                && !WorkloadApplier.isJob(object)
+                && markCleanup(desired, from)) {
             Json.object(desired.json(), "spec").remove("ttlSecondsAfterFinished"); // or its success could go unseen
         }
         return desired;
@@ -183,6 +189,17 @@ public final class ObjectWriter {
         }
     }
 
+    /** Annotates a child that a cleanup makes, and any Job of a declared cleanup. Tells whether the object is one of those. */
+    public boolean markCleanup(DesiredObject desired, Snapshot<?, ?> from) {
+        boolean marks = (ours(desired.json(), from)
+                        || (declaresCleanup && desired.target().kind().equals(JOBS)))
+                && from.cleanup().getAsBoolean();
+        if (marks) {
+            desired.markCleanup(from.meta());
+        }
+        return marks;
+    }
+
     /**
      * Tells whether a cleanup applies a former child without its owner reference. The child was orphaned or restored, and an adoption
      * would delete it with the resource. A Job is excluded, because one of an earlier resource could pass for the last backup.
@@ -190,7 +207,7 @@ public final class ObjectWriter {
     public boolean staysOrphan(ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
         return declaresCleanup
                 && from.meta().deleting()
-                && !target.kind().kind().equals("Job")
+                && !target.kind().equals(JOBS)
                 && Owners.references(live).isEmpty()
                 && ChildRecord.of(live).stream()
                         .anyMatch(record -> record.isOf(KindRef.of(controller.kind()))

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.plan;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.extended.controller.reconciler.Result;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
@@ -59,43 +60,51 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
     }
 
     private Result write(String name, Step step) throws Exception {
-        run.write(name, step, run.from());
         Optional<KubernetesObject> object = StepTargets.object(step);
-        if (object.isEmpty()) {
-            return Result.DONE;
+        KindRef kind = object.flatMap(run.objects().targets()::kind).orElse(null);
+        if (ChildRecords.JOBS.equals(kind)) {
+            return runJob(name, step, locate(object.orElseThrow()));
         }
+        run.write(name, step, run.from());
         if (step instanceof Step.Generate) {
-            run.records().track(run.attempt(), locate(object.get()), run.from());
-            return Result.DONE;
-        }
-        KindRef kind = run.objects().targets().kind(object.get()).orElseThrow();
-        if (kind.equals(ChildRecords.JOBS)) {
-            return awaitJob(locate(object.get()), step instanceof Step.Create);
-        }
-        // nothing can be created in such a namespace, and the Jobs and Secrets in it must not count
-        if (kind.equals(ChildRecords.NAMESPACES)
-                && run.objects()
-                        .live(run.attempt(), locate(object.get()))
-                        .filter(Json::deleting)
-                        .isPresent()) {
+            run.records().track(run.attempt(), locate(object.orElseThrow()), run.from());
+        } else if (ChildRecords.NAMESPACES.equals(kind)
+                && findLive(locate(object.orElseThrow())).filter(Json::deleting).isPresent()) {
+            // nothing can be created in such a namespace, and the Jobs and Secrets in it must not count
             run.pollIfStopped();
             return Result.waiting("the former namespace is still being deleted", Hold.ALL);
         }
         return Result.DONE;
     }
 
-    /** A created Job can be awaited only in a cleanup, which recognizes its own children. Elsewhere the next plan cannot repeat the step. */
-    private Result awaitJob(ObjectRef target, boolean created) {
-        if (created && !run.from().meta().deleting()) {
+    /** Writes a Job that is no rollout. Only a cleanup can wait for one that it creates: elsewhere the next plan cannot repeat the step. */
+    private Result runJob(String name, Step step, ObjectRef target) throws Exception {
+        boolean deleting = run.from().meta().deleting();
+        Optional<JsonObject> other = deleting
+                ? findLive(target).filter(job -> DesiredObject.isFromOtherCleanup(job, run.from()))
+                : Optional.empty();
+        if (other.isPresent()) {
+            // its success must not pass for this resource's last backup
+            if (!Json.deleting(other.get())
+                    && WorkloadProgress.of("Job", other.get()).state() != WorkloadProgress.State.UNDER_WAY) {
+                run.objects().deleteUnchanged(run.attempt(), target, other.get(), DeletionPropagation.BACKGROUND);
+            }
+            run.pollIfStopped();
+            return Result.waiting(
+                    "the Job of another resource's cleanup has this name, and is deleted when it has ended",
+                    Hold.CHANGES);
+        }
+        run.write(name, step, run.from());
+        if (step instanceof Step.Create && !deleting) {
             return Result.DONE;
         }
-        Optional<JsonObject> job = run.objects().live(run.attempt(), target);
-        if (created
-                && job.filter(live -> !DesiredObject.isFromCleanup(live, run.from()))
-                        .isPresent()) {
-            return Result.DONE;
-        }
-        return poll(job.map(live -> WorkloadProgress.of("Job", live)).orElse(WorkloadProgress.NOT_BEGUN), Hold.CHANGES);
+        return poll(
+                findLive(target).map(job -> WorkloadProgress.of("Job", job)).orElse(WorkloadProgress.NOT_BEGUN),
+                Hold.CHANGES);
+    }
+
+    private Optional<JsonObject> findLive(ObjectRef target) {
+        return run.objects().live(run.attempt(), target);
     }
 
     /** The result for a workload whose changes may cause no reconcile. */

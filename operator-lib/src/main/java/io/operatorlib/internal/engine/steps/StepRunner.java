@@ -159,7 +159,7 @@ public final class StepRunner<S, T> {
     /** A cleanup is planned again while it waits for its Jobs, so it must recognize the children that it has created. */
     private boolean createOnce(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
         DesiredObject desired = objects.desired(object, from);
-        boolean done = desired.markCleanup(from)
+        boolean done = objects.markCleanup(desired, from)
                 && objects.live(attempt, desired.target())
                         .filter(live -> DesiredObject.isFromCleanup(live, from))
                         .isPresent();

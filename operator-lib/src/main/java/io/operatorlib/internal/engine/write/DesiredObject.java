@@ -72,16 +72,16 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
         return guarded;
     }
 
-    /** Annotates the object if it is a child and the present step is cleanup, and tells whether that is so. */
-    public boolean markCleanup(Snapshot<?, ?> from) {
-        boolean applies =
-                Owners.include(json, from.meta().uid()) && from.cleanup().getAsBoolean();
-        if (applies) {
-            JsonObject annotations = Json.object(json, "metadata", "annotations");
-            annotations.addProperty(CLEANUP, from.meta().uid());
-            Json.object(json, "metadata").add("annotations", annotations);
-        }
-        return applies;
+    /** Annotates the object as one that the cleanup of a resource has made. */
+    public void markCleanup(Meta resource) {
+        JsonObject annotations = Json.object(json, "metadata", "annotations");
+        annotations.addProperty(CLEANUP, resource.uid());
+        Json.object(json, "metadata").add("annotations", annotations);
+    }
+
+    /** Tells whether the cleanup of another resource has made an object, for example of an earlier one with the same name. */
+    public static boolean isFromOtherCleanup(JsonObject object, Snapshot<?, ?> from) {
+        return !Json.text(object, "metadata", "annotations", CLEANUP).isEmpty() && !isFromCleanup(object, from);
     }
 
     /** Tells whether an earlier plan of the resource's cleanup has made an object. */

@@ -4,6 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.operatorlib.enginetests.programs.Program.Trait;
+import io.operatorlib.enginetests.programs.Situation.Run;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiResponse;
@@ -11,10 +13,12 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The objects of one run, through plain requests. JSON in its arguments may have single quotes. */
@@ -23,6 +27,7 @@ final class Cluster {
     private static final int MOST_STATUS_WRITES = 400;
 
     private final AtomicInteger statusWrites = new AtomicInteger();
+    private final Set<String> succeededPods = new HashSet<>();
     private final KubeApi api;
     private final Situation now;
     /** The API of each kind. Resources come first, so that no child in a listing is older than their status. */
@@ -44,16 +49,32 @@ final class Cluster {
     }
 
     List<Item> list() {
+        return kinds.keySet().stream().flatMap(plural -> list(plural).stream()).toList();
+    }
+
+    private List<Item> list(String plural) {
         var all = new ArrayList<Item>();
-        for (String plural : kinds.keySet()) {
-            var request = ApiRequest.of(Method.GET, collection(plural, "")).with("labelSelector", "run=" + now.id);
-            for (JsonElement json :
-                    send(request).map(list -> list.getAsJsonArray("items")).orElseGet(JsonArray::new)) {
-                String namespace = new Item(plural, "", json.getAsJsonObject()).at("metadata.namespace");
-                all.add(new Item(plural, collection(plural, namespace), json.getAsJsonObject()));
-            }
+        var request = ApiRequest.of(Method.GET, collection(plural, "")).with("labelSelector", "run=" + now.id);
+        for (JsonElement json :
+                send(request).map(list -> list.getAsJsonArray("items")).orElseGet(JsonArray::new)) {
+            String namespace = new Item(plural, "", json.getAsJsonObject()).at("metadata.namespace");
+            all.add(new Item(plural, collection(plural, namespace), json.getAsJsonObject()));
+        }
+        if (plural.equals("pods")) {
+            all.forEach(this::noteSuccess);
         }
         return all;
+    }
+
+    /** Adds the Jobs that have just succeeded to the runs. The pod of a cleanup is gone before the next look. */
+    void noteSuccesses() {
+        list("pods");
+    }
+
+    private synchronized void noteSuccess(Item pod) {
+        if (pod.at("status.phase").equals("Succeeded") && succeededPods.add(pod.uid())) {
+            now.runs.add(new Run(pod.site(), pod.part(), Situation.SUCCEEDED + pod.at("spec.containers.image")));
+        }
     }
 
     JsonObject create(String collection, String json) {
@@ -73,7 +94,29 @@ final class Cluster {
     }
 
     void delete(Item item) {
-        send(ApiRequest.of(Method.DELETE, item.path()).with("propagationPolicy", "Background"));
+        delete(item, "Background");
+    }
+
+    /** Returns the finalizers for which the deletion waits, as JSON. */
+    String delete(Item item, String propagation) {
+        return send(ApiRequest.of(Method.DELETE, item.path()).with("propagationPolicy", propagation))
+                .map(reply -> new Item(item.plural(), item.collection(), reply).at("metadata.finalizers"))
+                .orElse("");
+    }
+
+    String resources(String site) {
+        return collection("apps", now.program.is(Trait.CLUSTER_SCOPED) ? "" : Site.namespaceOf(site));
+    }
+
+    /** Creates a resource from the output of {@code kubectl get -o yaml}, without the fields that the server sets. */
+    void applyExport(Item resource, String site) {
+        JsonObject json = resource.json().deepCopy();
+        JsonObject meta = json.getAsJsonObject("metadata");
+        meta.keySet().retainAll(List.of("labels", "annotations", "finalizers"));
+        meta.addProperty("name", Site.resourceOf(site));
+        meta.getAsJsonObject("labels").addProperty("site", site);
+        json.remove("status");
+        create(resources(site), json.toString());
     }
 
     /** Creates a saved object as Velero does, without owners and status and with its field managers, and returns its UID. */
@@ -123,6 +166,9 @@ final class Cluster {
         return new KubeApi() {
             @Override
             public ApiResponse send(ApiRequest request) {
+                if (request.method() == Method.PATCH && request.body().contains("\"finalizers\"")) {
+                    noteSuccesses();
+                }
                 return refuses(request) ? ApiResponse.of(403, "{}") : api.send(request);
             }
 
@@ -152,7 +198,7 @@ final class Cluster {
         boolean creates = request.method() == Method.POST && !path.endsWith("/events");
         return request.method().mutating()
                 && (now.refuses(creates ? request.body() : path)
-                        || (now.refusingMetadata && path.endsWith("/apps/app")));
+                        || (now.refusingMetadata && (path.endsWith("/apps/app") || path.endsWith("/apps/copy"))));
     }
 
     private record RefusedWatch(int status, String refusal) implements ApiWatch {

@@ -35,8 +35,8 @@ class GeneratedProgramsIT {
             for (long seed : Program.seeds(Integer.getInteger("operatorlib.programs.real", AT_ONCE))) {
                 var situation = new Situation(Program.seeded(seed), "seed" + seed);
                 install(server.api(), situation);
-                trials.add(() ->
-                        Trial.run(server.api(), situation).map(found -> Trial.explain(seed, found) + REPLAY + seed));
+                trials.add(() -> Trial.run(server.api(), situation)
+                        .map(found -> Trial.explain(seed, situation.program, found) + REPLAY + seed));
             }
             var controllers = Servers.controllerManager(
                             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig()),
@@ -63,7 +63,7 @@ class GeneratedProgramsIT {
         var request = ApiRequest.of(Method.POST, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions")
                 .withBody(
                         "application/yaml",
-                        new ProgramOperator(situation).operator().crdManifests());
+                        new ProgramOperator(situation, () -> {}).operator().crdManifests());
         try (ApiResponse reply = api.send(request)) {
             assertThat(reply.ok()).as(reply.text()).isTrue();
         }

@@ -12,6 +12,7 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Samples;
@@ -24,11 +25,22 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void noProgramLosesDataRepeatsWorkOrReportsSuccessFalsely() {
+        simulateAll(Samples.size("operatorlib.programs", 5, 20), Program::seeded);
+    }
+
+    @LargeOnly
+    @Test
+    void withTheDefaultsProgramsAlsoSurviveExportsAndEarlyDeletionsAndNeverWaitNeedlessly() {
+        simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithDefaults);
+    }
+
+    private static void simulateAll(int count, LongFunction<Program> generator) {
         var byRule = new TreeMap<String, String>();
-        for (long seed : Program.seeds(Samples.size("operatorlib.programs", 5, 20))) {
-            Trial.simulate(Program.seeded(seed))
-                    .ifPresent(found ->
-                            byRule.computeIfAbsent(found.rule, any -> Trial.explain(seed, found) + REPLAY + seed));
+        for (long seed : Program.seeds(count)) {
+            Program program = generator.apply(seed);
+            Trial.simulate(program)
+                    .ifPresent(found -> byRule.computeIfAbsent(
+                            found.rule, any -> Trial.explain(seed, program, found) + REPLAY + seed));
         }
         assertThat(byRule)
                 .withFailMessage(() -> String.join("\n\n", byRule.values()))
@@ -53,6 +65,63 @@ class GeneratedProgramsTest {
                         .containsExactlyElementsOf(plain);
             }
         }
+    }
+
+    @LargeOnly
+    @Test
+    void anExportSkipsItsJobOnlyWithoutTheDefaults() {
+        assertOnlyFormerRulesBreak(
+                "reported as done, and is not (FILLED)",
+                Program.of().part(Feature.FILLED).then(Move.EXPORT_TO_EMPTY_CLUSTER));
+    }
+
+    @LargeOnly
+    @Test
+    void aPartThatIsTurnedOffAndOnSkipsItsJobOnlyWithoutTheDefaults() {
+        assertOnlyFormerRulesBreak(
+                "reported as done, and is not (FILLED)",
+                Program.of(Trait.PRUNES)
+                        .part(Feature.FILLED, Option.OPTIONAL)
+                        .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
+    }
+
+    @LargeOnly
+    @Test
+    void aClaimIsPrunedBeforeItsCopyOnlyWithoutTheDefaults() {
+        assertOnlyFormerRulesBreak(
+                "the last claim with data is lost (COPIED)",
+                Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
+    }
+
+    private static void assertOnlyFormerRulesBreak(String rule, Program program) {
+        assertThat(Trial.simulate(program).map(found -> found.rule)).contains(rule);
+        assertThat(Trial.simulate(program.with(Trait.V0_3))).isEmpty();
+    }
+
+    @LargeOnly
+    @Test
+    void aCopyUnderAnotherNameHasItsOwnAccountWithEitherRules() {
+        assertBothRulesHold(Program.of().part(Feature.ACCOUNT).then(Move.EXPORT_AS_COPY, Move.DELETE_COPY));
+    }
+
+    @LargeOnly
+    @Test
+    void aDeletionBeforeReadinessWaitsForTheLastBackupWithEitherRules() {
+        assertBothRulesHold(
+                Program.of(Trait.EXPLICIT_REMOVAL).part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
+    }
+
+    @LargeOnly
+    @Test
+    void aCleanupUsesARestoredServerThatNoPlanHasAdopted() {
+        assertThat(Trial.simulate(
+                        Program.of(Trait.V0_3).part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))
+                .isEmpty();
+    }
+
+    private static void assertBothRulesHold(Program program) {
+        assertThat(Trial.simulate(program)).isEmpty();
+        assertThat(Trial.simulate(program.with(Trait.V0_3))).isEmpty();
     }
 
     @Test

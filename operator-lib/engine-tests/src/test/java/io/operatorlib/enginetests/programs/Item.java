@@ -31,9 +31,9 @@ record Item(String plural, String collection, JsonObject json) {
         return at("metadata.uid");
     }
 
-    /** The namespace in which its resource has its children. */
+    /** The name of its {@link Site}. */
     String site() {
-        return at(is("pods") ? "metadata.namespace" : "metadata.labels.site");
+        return is("pods") ? Site.nameOf(at("metadata.namespace"), at("metadata.name")) : at("metadata.labels.site");
     }
 
     String part() {

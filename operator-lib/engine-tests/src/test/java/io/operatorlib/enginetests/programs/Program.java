@@ -2,7 +2,6 @@ package io.operatorlib.enginetests.programs;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +26,9 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Successive applies are sent at the same time. */
         TOGETHER,
         /** Each event causes a reconcile, and each apply a comparison. */
-        NO_SHORTCUTS
+        NO_SHORTCUTS,
+        /** The operator selects {@code Defaults.V0_3}, and states its cleanups, its waiting and its records. */
+        V0_3
     }
 
     /** What a part of a reconciler does. */
@@ -61,7 +62,27 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Registers with an external system, which a finalizer undoes. */
         REGISTRATION,
         /** Runs a Job when the resource is deleted. */
-        LAST_BACKUP
+        LAST_BACKUP,
+        /** Generates a password, which each version after the first rotates. */
+        ROTATED,
+        /** Applies a claim, and runs a Job once to fill it. */
+        FILLED,
+        /** Applies a claim whose name has the version, and runs a Job that copies the data from the former claim. */
+        COPIED,
+        /** Opens an external account and runs a server. Its cleanup waits for the server, runs a last backup and drops the account. */
+        ACCOUNT;
+
+        boolean hasCleanup() {
+            return this == BINDING || this == REGISTRATION || this == LAST_BACKUP || this == ACCOUNT;
+        }
+
+        boolean hasSecret() {
+            return this == PASSWORD || this == DATABASE || this == ROTATED;
+        }
+
+        boolean fillsClaim() {
+            return this == FILLED || this == COPIED;
+        }
     }
 
     /** How a part joins its plan. */
@@ -71,7 +92,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         INDEPENDENTLY,
         /** Waits until the spec has {@code open}, also with its cleanup. */
         WHEN_OPEN,
-        /** Waits for the earlier parts of its controller. */
+        /** Waits for the earlier parts of its controller: by {@code when}, or because they use {@code applyAndWait}. */
         WHEN_READY,
         SECOND_CONTROLLER,
         /** Its writes and actions fail after {@link Move#REFUSE}. */
@@ -106,7 +127,25 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         NEXT_RELEASE,
         REORDER_CONTROLLERS,
         /** Until this move, the operator lacks the second controller. */
-        ADD_CONTROLLER
+        ADD_CONTROLLER,
+        /** With a typo in the spec, no new server becomes ready and no copy succeeds. */
+        TOGGLE_TYPO,
+        /** The next move gets only a moment, so the move after it meets pods that are still starting. */
+        HURRY,
+        DELETE_IN_FOREGROUND,
+        /** Deletes the passwords of the parts that are turned off. */
+        DELETE_UNUSED_SECRETS,
+        /** Applies an export of the resource under another name. */
+        EXPORT_AS_COPY,
+        DELETE_COPY,
+        /** Applies an export in another namespace. */
+        EXPORT_AS_TWIN,
+        /** Applies an export in a cluster that has nothing else of the resource. */
+        EXPORT_TO_EMPTY_CLUSTER,
+        /** Applies an export in a cluster to which the user has brought the claims and the Secrets. */
+        EXPORT_WITH_DATA,
+        /** Deletes the resource, and applies its export after the cleanup. */
+        EXPORT_DELETE_AND_APPLY
     }
 
     record Part(Feature feature, List<Option> options) {
@@ -146,49 +185,35 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
                 : Samples.seeds(1, count).boxed().toList();
     }
 
+    /** A program for the rules of 0.2. The comparison with a release calls this method by its name. */
     static Program seeded(long seed) {
-        var random = new SplittableRandom(seed);
-        var traits = Stream.of(Trait.values())
-                .filter(trait -> trait != Trait.TOGETHER && trait != Trait.NO_SHORTCUTS)
-                .filter(trait -> random.nextInt(10)
-                        < switch (trait) {
-                            case PRUNES -> 9;
-                            case CLUSTER_SCOPED, NAMED -> 3;
-                            default -> 5;
-                        })
-                .toList();
-        var parts = new ArrayList<Part>();
-        for (int left = random.nextInt(2, 7); left > 0; left--) {
-            parts.add(new Part(
-                    pick(random, Feature.values()),
-                    Stream.of(Option.values())
-                            .filter(any -> random.nextInt(10) < 3)
-                            .toList()));
-        }
-        var history = new ArrayList<Move>();
-        for (int left = random.nextInt(4, 10); left > 0; left--) {
-            Move move = pick(random, Move.values());
-            Move edit = pick(random, new Move[] {Move.NEXT_VERSION, Move.TOGGLE_EXTRAS, Move.TOGGLE_OPEN});
-            // few moves matter without an edit, and none without a resource
-            history.addAll(
-                    switch (random.nextInt(6)) {
-                        case 0 -> List.of(Move.STOP, move, edit, Move.START);
-                        case 1, 2 -> List.of(move, edit);
-                        default -> List.of(move);
-                    });
-            if (move == Move.DELETE) {
-                history.add(Move.CREATE);
-            }
-        }
-        return new Program(traits, parts, history);
+        return new Generator(seed).drawForFormerRules();
+    }
+
+    /** A program with {@link Trait#V0_3}, which may have every feature and every move. */
+    static Program seededWithDefaults(long seed) {
+        return new Generator(seed).drawWithDefaults();
+    }
+
+    boolean has(Feature... features) {
+        return parts.stream().anyMatch(part -> List.of(features).contains(part.feature()));
+    }
+
+    boolean prunesClaims() {
+        return is(Trait.PRUNES) && has(Feature.FILLED, Feature.COPIED);
+    }
+
+    /** {@code Defaults.V0_3} demands that the password of a database lives as long as its claim. */
+    boolean retainsSecretOf(Feature feature) {
+        return is(Trait.RETAINED_SECRETS) || (is(Trait.V0_3) && feature == Feature.DATABASE);
     }
 
     Program with(Trait more) {
         return new Program(Stream.concat(traits.stream(), Stream.of(more)).toList(), parts, history);
     }
 
-    private static <E> E pick(SplittableRandom random, E[] values) {
-        return values[random.nextInt(values.length)];
+    Program without(Trait less) {
+        return new Program(traits.stream().filter(trait -> trait != less).toList(), parts, history);
     }
 
     /** Removes parts, moves, options and traits, until the program would no longer fail without any single one. */
@@ -213,7 +238,8 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         var all = new ArrayList<Program>();
         lessOne(parts).forEach(fewer -> all.add(new Program(traits, fewer, history)));
         lessOne(history).forEach(fewer -> all.add(new Program(traits, parts, fewer)));
-        lessOne(traits).forEach(fewer -> all.add(new Program(fewer, parts, history)));
+        // under other rules, the same failure would have another cause
+        traits.stream().filter(trait -> trait != Trait.V0_3).forEach(trait -> all.add(without(trait)));
         for (int i = 0; i < parts.size(); i++) {
             for (List<Option> fewer : lessOne(parts.get(i).options())) {
                 var plainer = new ArrayList<>(parts);

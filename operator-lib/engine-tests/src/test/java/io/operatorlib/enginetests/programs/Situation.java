@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.programs;
 
+import io.operatorlib.enginetests.programs.Program.Feature;
 import io.operatorlib.enginetests.programs.Program.Move;
 import io.operatorlib.enginetests.programs.Program.Option;
 import io.operatorlib.enginetests.programs.Program.Part;
@@ -11,12 +12,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What the user has declared and what the external system has seen, in one run of a program. */
 final class Situation {
-    record Spec(int version, boolean extras, boolean open) {
-        static final Spec FIRST = new Spec(1, true, true);
+    record Spec(int version, boolean extras, boolean open, boolean typo) {
+        static final Spec FIRST = new Spec(1, true, true, false);
     }
 
-    /** An action that has succeeded, or a pod of a Job. */
+    /** An action that has succeeded, or a pod of a Job that has started or {@link #SUCCEEDED}. */
     record Run(String site, String part, String input) {}
+
+    /** Precedes the image in the input of a run. */
+    static final String SUCCEEDED = "succeeded ";
+
+    /** The image of pods that fail. */
+    static final String TYPO = "typo";
 
     final Program program;
     /** Begins the names of the namespaces and of the API group, so that runs can share a cluster. */
@@ -62,7 +69,38 @@ final class Situation {
     }
 
     boolean named() {
-        return program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
+        boolean demanded = program.is(Trait.V0_3) && controllers().size() > 1;
+        return demanded || program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
+    }
+
+    Map<String, Part> partsOf(int controller) {
+        var own = parts();
+        own.values().removeIf(part -> part.controller() != controller);
+        return own;
+    }
+
+    boolean wants(Part part) {
+        return controllers().contains(part.controller()) && (spec.extras() || !part.is(Option.OPTIONAL));
+    }
+
+    /** Tells whether a part waits until the spec has {@code open}. */
+    boolean isClosed(Part part) {
+        return part.is(Option.WHEN_OPEN) && !spec.open();
+    }
+
+    /** Tells whether the rollout of a part cannot complete with the present spec. */
+    boolean hasTypo(Part part) {
+        return spec.typo()
+                && List.of(Feature.SERVER, Feature.COPIED, Feature.ACCOUNT).contains(part.feature());
+    }
+
+    /** Tells whether the rollout of a part is one of {@code applyAndWait}. */
+    boolean isAwaited(String name, Part part) {
+        return program.is(Trait.V0_3)
+                && partsOf(part.controller()).entrySet().stream()
+                        .dropWhile(other -> !other.getKey().equals(name))
+                        .skip(1)
+                        .anyMatch(later -> later.getValue().is(Option.WHEN_READY));
     }
 
     boolean hasFaults() {

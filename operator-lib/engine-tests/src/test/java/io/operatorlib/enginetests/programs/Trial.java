@@ -7,7 +7,6 @@ import io.operatorlib.enginetests.programs.Model.Violation;
 import io.operatorlib.enginetests.programs.Program.Move;
 import io.operatorlib.enginetests.programs.Program.Trait;
 import io.operatorlib.enginetests.programs.Situation.Run;
-import io.operatorlib.enginetests.programs.Situation.Spec;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -17,8 +16,6 @@ import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> Start the operator and create a resource → the history → end all faults and revert all edits → delete the
  * resources. The {@link Model} judges the cluster after each move, and while the operator works.
+ *
+ * <p><b>Limits.</b> Programs with {@link Trait#V0_3} need the simulation, where nothing changes during a look.
  */
 final class Trial {
     /** Longer than the operator's longest delay, that of a list which was refused. */
@@ -49,10 +48,8 @@ final class Trial {
     private final Scheduler scheduler;
     private final Situation now;
     private final Cluster cluster;
-    private final Model first;
-    private final Model twin;
+    private final User user;
     private final Set<String> jobPods = new HashSet<>();
-    private final Set<String> deleted = new HashSet<>();
     private volatile @Nullable RunningOperator running;
     private List<Item> objects = List.of();
 
@@ -61,8 +58,7 @@ final class Trial {
         this.scheduler = scheduler;
         this.now = now;
         this.cluster = new Cluster(api, now);
-        this.first = new Model(now, now.namespace("a"));
-        this.twin = new Model(now, now.namespace("b"));
+        this.user = new User(this, cluster, now);
     }
 
     static Optional<Violation> simulate(Program program) {
@@ -113,7 +109,9 @@ final class Trial {
         try (var sim = Sim.seeded(1)) {
             sim.allowRepeatedEffects();
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
-            SimulatedWorkloads.addTo(cluster);
+            SimulatedWorkloads.addTo(
+                    cluster,
+                    pod -> Situation.TYPO.equals(pod.getContainers().get(0).getImage()));
             return new Trial(
                             sim,
                             sim.scheduler(),
@@ -133,10 +131,9 @@ final class Trial {
     }
 
     /** Describes a failure with the smallest program that breaks the same rule in the simulation. */
-    static String explain(long seed, Violation found) {
-        Predicate<Program> fails = program ->
-                simulate(program).filter(other -> other.rule.equals(found.rule)).isPresent();
-        Program program = Program.seeded(seed);
+    static String explain(long seed, Program program, Violation found) {
+        Predicate<Program> fails = smaller ->
+                simulate(smaller).filter(other -> other.rule.equals(found.rule)).isPresent();
         if (!fails.test(program)) {
             return "seed " + seed + ", but not in the simulation: " + found.getMessage() + "\n" + program;
         }
@@ -157,159 +154,41 @@ final class Trial {
         moves.addAll(now.program.history());
         moves.addAll(List.of(Move.END_FAULTS, Move.START, Move.REVERT));
         try {
+            boolean hurried = false;
             for (Move move : moves) {
-                makeAndSettle(move);
+                cluster.beginMove();
+                user.make(move);
+                if (hurried) {
+                    pause();
+                    look();
+                } else if (move != Move.HURRY) {
+                    settle();
+                }
+                hurried = move == Move.HURRY;
                 if (awaitsRetries && move == Move.END_FAULTS && sim != null) {
                     sim.pass(RETRIED);
                     settle();
                 }
             }
             beforeDeletion.accept(objects);
-            makeAndSettle(Move.DELETE);
-            delete(twin);
-            settle();
+            cluster.beginMove();
+            user.deleteAll();
             return Optional.empty();
         } catch (Violation violation) {
             return Optional.of(violation);
         }
     }
 
-    private void makeAndSettle(Move move) {
-        cluster.beginMove();
-        make(move);
-        settle();
+    /** The objects of the last look. */
+    List<Item> objects() {
+        return objects;
     }
 
-    private void make(Move move) {
-        Spec spec = now.spec;
-        boolean namespaced = !now.program.is(Trait.CLUSTER_SCOPED);
-        switch (move) {
-            case NEXT_VERSION -> edit(new Spec(spec.version() + 1, spec.extras(), spec.open()));
-            case TOGGLE_EXTRAS -> edit(new Spec(spec.version(), !spec.extras(), spec.open()));
-            case TOGGLE_OPEN -> edit(new Spec(spec.version(), spec.extras(), !spec.open()));
-            case REVERT -> edit(Spec.FIRST);
-            case REFUSE -> now.refusing = true;
-            case REFUSE_METADATA -> now.refusingMetadata = true;
-            case FORBID -> whileStopped(() -> now.forbidding = true);
-            case END_FAULTS -> {
-                now.refusing = false;
-                now.refusingMetadata = false;
-                now.forbidding = false;
-            }
-            case REPLACE -> replace();
-            case RESTORE -> whileStopped(() -> restore(false));
-            case RESTORE_ELSEWHERE ->
-                whileStopped(() -> restore(namespaced && twin.resource().isEmpty()));
-            case DELETE_FINISHED_JOBS ->
-                objects.stream()
-                        .filter(item -> item.is("jobs")
-                                && !item.at("status.completionTime").isEmpty())
-                        .forEach(cluster::delete);
-            case LOSE_SECRETS -> loseSecrets();
-            case DELETE -> delete(first);
-            case CREATE -> create(first);
-            case CREATE_TWIN -> create(namespaced ? twin : first);
-            case STOP -> stop();
-            case START -> start();
-            case NEXT_RELEASE -> whileStopped(() -> now.release++);
-            case REORDER_CONTROLLERS -> whileStopped(() -> now.reordered = !now.reordered);
-            case ADD_CONTROLLER -> whileStopped(() -> now.secondController = true);
-        }
+    boolean isOperatorRunning() {
+        return running != null;
     }
 
-    private String spec() {
-        return "'spec':{'version':%s,'extras':%s,'open':%s}"
-                .formatted(now.spec.version(), now.spec.extras(), now.spec.open());
-    }
-
-    private String manifest(Model model) {
-        return "{'apiVersion':'%s/v1','kind':'App','metadata':{'name':'app','labels':{'run':'%s','site':'%s'}},%s}"
-                .formatted(now.group(), now.id, model.site, spec());
-    }
-
-    private void create(Model model) {
-        if (model.resource().isEmpty()) {
-            cluster.create(
-                    cluster.collection("apps", now.program.is(Trait.CLUSTER_SCOPED) ? "" : model.site),
-                    manifest(model));
-        }
-    }
-
-    private void edit(Spec spec) {
-        now.spec = spec;
-        objects.stream()
-                .filter(item -> item.is("apps"))
-                .forEach(item -> cluster.patch(item.path(), "{" + spec() + "}"));
-    }
-
-    private void replace() {
-        first.onReplace();
-        await("the resource keeps changing", () -> {
-            look();
-            // a replace also removes the finalizers, which would end a deletion
-            return first.resource()
-                    .filter(item -> !item.deleting())
-                    .map(item -> cluster.replace(item, manifest(first)))
-                    .orElse(true);
-        });
-    }
-
-    private void loseSecrets() {
-        if (now.hasFaults() || !first.succeeds()) {
-            return;
-        }
-        var secrets = objects.stream()
-                .filter(item -> item.is("secrets") && item.site().equals(first.site))
-                .toList();
-        first.secretsLost = true;
-        secrets.forEach(cluster::delete);
-        settle();
-        secrets.forEach(secret -> cluster.restore(secret, first.site));
-        first.secretsLost = false;
-    }
-
-    private void delete(Model model) {
-        model.onDelete();
-        model.resource().ifPresent(resource -> {
-            deleted.add(resource.uid());
-            cluster.delete(resource);
-        });
-    }
-
-    /** Loses the first resource with all its objects, and restores them from a backup that has no Jobs and pods. */
-    private void restore(boolean elsewhere) {
-        look();
-        if (first.resource().filter(item -> !item.deleting()).isEmpty()) {
-            return;
-        }
-        String from = first.site;
-        String to = elsewhere ? twin.site : from;
-        var saved = new ArrayList<>(objects);
-        saved.removeIf(item -> !item.site().equals(from));
-        Collections.reverse(saved);
-        cluster.patch(first.resource().orElseThrow().path(), "{'metadata':{'finalizers':null}}");
-        await("the lost objects stay", () -> {
-            var left = list().stream().filter(item -> item.site().equals(from)).toList();
-            left.forEach(cluster::delete);
-            return left.isEmpty();
-        });
-        var uids = new HashMap<String, String>();
-        for (Item item : saved) {
-            boolean skipped = item.is("jobs")
-                    || item.is("pods")
-                    || item.deleting()
-                    || (elsewhere && item.is("clusterrolebindings"));
-            uids.put(item.uid(), skipped ? "" : cluster.restore(item, to));
-        }
-        first.onRestore(uids);
-        if (elsewhere) {
-            first.site = to;
-            twin.site = from;
-            now.runs.replaceAll(run -> new Run(to, run.part(), run.input()));
-        }
-    }
-
-    private void whileStopped(Runnable change) {
+    void whileStopped(Runnable change) {
         boolean ran = running != null;
         stop();
         change.run();
@@ -318,11 +197,11 @@ final class Trial {
         }
     }
 
-    private void start() {
+    void start() {
         if (running != null) {
             return;
         }
-        Operator operator = new ProgramOperator(now).operator();
+        Operator operator = new ProgramOperator(now, cluster::noteSuccesses).operator();
         if (sim == null) {
             running = operator.start(OperatorEnvironment.of(cluster.connect(), scheduler));
         } else {
@@ -332,7 +211,7 @@ final class Trial {
         await("the operator does not start", () -> running != null && running.ready());
     }
 
-    private void stop() {
+    void stop() {
         RunningOperator operator = running;
         if (operator == null) {
             return;
@@ -349,7 +228,7 @@ final class Trial {
     }
 
     /** Lists the objects, and stands in for what the cluster lacks: a kubelet, or the controller that releases claims. */
-    private List<Item> list() {
+    List<Item> list() {
         List<Item> all = cluster.list();
         for (Item item : all) {
             if (sim == null && item.is("pods") && item.at("status.phase").equals("Pending")) {
@@ -361,7 +240,7 @@ final class Trial {
         return all;
     }
 
-    private void look() {
+    void look() {
         objects = list();
         for (Item pod : objects.stream().filter(item -> item.is("pods")).toList()) {
 
@@ -370,21 +249,24 @@ final class Trial {
             }
         }
         if (cluster.isFlooded()) {
-            throw first.violation("the status is written endlessly");
+            throw user.models().get(0).site.violation("the status is written endlessly");
         }
-        first.check(objects);
-        twin.check(objects);
+        user.models().forEach(model -> model.check(objects));
+        user.acceptNewSecrets();
     }
 
     /** Waits until nothing is pending at two looks in a row. */
-    private void settle() {
+    void settle() {
         long end = scheduler.nanoTime() + PATIENCE.toNanos();
         boolean calm = false;
         while (true) {
             look();
             Optional<Violation> pending = garbage()
-                    .or(() ->
-                            running == null ? Optional.empty() : first.pending().or(twin::pending));
+                    .or(() -> running == null
+                            ? Optional.empty()
+                            : user.models().stream()
+                                    .flatMap(model -> model.pending().stream())
+                                    .findFirst());
             if (pending.isEmpty() && (calm || running == null)) {
                 break;
             }
@@ -394,12 +276,11 @@ final class Trial {
             calm = pending.isEmpty();
             pause();
         }
-        first.confirm();
-        twin.confirm();
+        user.models().forEach(Model::confirm);
     }
 
     private Optional<Violation> garbage() {
-        var gone = new HashSet<>(deleted);
+        var gone = new HashSet<>(user.deleted);
         objects.forEach(item -> gone.remove(item.uid()));
         return objects.stream()
                 .filter(item -> gone.contains(item.at("metadata.ownerReferences.uid")))
@@ -407,11 +288,11 @@ final class Trial {
                 .map(item -> new Violation("a child outlives its owner", item.path()));
     }
 
-    private void await(String problem, BooleanSupplier holds) {
+    void await(String problem, BooleanSupplier holds) {
         long end = scheduler.nanoTime() + PATIENCE.toNanos();
         while (!holds.getAsBoolean()) {
             if (scheduler.nanoTime() - end > 0) {
-                throw new Violation(problem, "after " + PATIENCE);
+                throw user.models().get(0).site.violation(problem);
             }
             pause();
         }

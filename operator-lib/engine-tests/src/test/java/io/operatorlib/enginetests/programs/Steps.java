@@ -1,0 +1,270 @@
+package io.operatorlib.enginetests.programs;
+
+import io.kubernetes.client.openapi.models.RbacV1Subject;
+import io.kubernetes.client.openapi.models.V1ClusterRoleBinding;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1EnvFromSource;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1RoleRef;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretEnvSource;
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.Condition;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
+import io.operatorlib.enginetests.programs.Program.Feature;
+import io.operatorlib.enginetests.programs.Program.Part;
+import io.operatorlib.enginetests.programs.Program.Trait;
+import io.operatorlib.enginetests.programs.ProgramOperator.Call;
+import io.operatorlib.enginetests.programs.ProgramOperator.Status;
+import io.operatorlib.enginetests.programs.Situation.Spec;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The steps of one part. A part that takes time reports what it has finished in a condition with its name. */
+final class Steps {
+    private static final Plan<Status> EMPTY = Plan.withoutStatus();
+
+    private final Situation now;
+    private final Program program;
+    private final int release;
+    private final int start;
+    private final boolean awaited;
+    private final String site;
+    private final Observed<Spec, Status> seen;
+    private final String name;
+    private final Feature feature;
+    private final String version;
+    private final String finalizer;
+    private boolean complete = true;
+
+    Steps(Situation now, int release, int start, Observed<Spec, Status> seen, String name, Part part) {
+        this.now = now;
+        this.program = now.program;
+        this.release = release;
+        this.start = start;
+        this.awaited = now.isAwaited(name, part);
+        this.site = ProgramOperator.site(seen);
+        this.seen = seen;
+        this.name = name;
+        this.feature = part.feature();
+        this.version = String.valueOf(seen.spec().version());
+        this.finalizer = "example.com/" + name;
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    /** For the rules of 0.2, where a plan keeps its finalizers. */
+    Plan<Status> turnOnWithFinalizer() {
+        return feature.hasCleanup() ? turnOn().finalizer(finalizer) : turnOn();
+    }
+
+    Plan<Status> turnOn() {
+        return switch (feature) {
+            case MAP -> EMPTY.apply(map(meta()));
+            case RENAMED -> EMPTY.apply(map(meta().name(childName() + "-" + version)));
+            case KEPT -> observedMap().map(EMPTY::keep).orElseGet(() -> EMPTY.apply(map(meta())));
+            case CREATED -> observedMap().map(this::patchVersion).orElseGet(() -> EMPTY.create(map(meta())));
+            case ROUTED -> seen.watched(V1ServiceAccount.class).isEmpty() ? EMPTY : EMPTY.apply(map(meta()));
+            case REMOTE ->
+                EMPTY.apply(map(program.is(Trait.CLUSTER_SCOPED) ? meta().namespace(now.namespace("remote")) : meta()));
+            case CLAIM -> applyClaim(meta());
+            case PASSWORD -> release == 1 ? generate(meta()) : labelSecret();
+            case DATABASE ->
+                generate(meta()).and(roll(Rollout.of(seen, database()).replaceable()));
+            case SERVER -> roll(server());
+            case MIGRATION ->
+                release == 1 ? EMPTY.apply(job("migrate:1")) : roll(Rollout.of(seen, job("migrate:" + release)));
+            case IMPORT -> roll(Rollout.of(seen, job("import:" + release)).oncePer("ever"));
+            case BACKUP -> runOnce("backup", version);
+            case BINDING -> EMPTY.apply(binding());
+            case REGISTRATION -> runOnce("register", "yes");
+            case LAST_BACKUP -> EMPTY;
+            case ROTATED -> EMPTY.generate(secret(meta()).rotatedPer(version.equals("1") ? "" : version));
+            case FILLED ->
+                applyClaim(meta())
+                        .and(roll(Rollout.of(seen, job("fill:" + release)).oncePer("ever")));
+            case COPIED -> applyClaim(meta().name(childName() + "-" + version)).and(roll(copy()));
+            case ACCOUNT -> runOnce("register", account()).and(roll(server()));
+        };
+    }
+
+    Plan<Status> turnOff() {
+        return switch (feature) {
+            case CREATED -> observedMap().map(EMPTY::delete).orElse(EMPTY);
+            case BACKUP -> EMPTY.forget(name);
+            default -> EMPTY;
+        };
+    }
+
+    Plan<Status> cleanUp() {
+        return switch (feature) {
+            case BINDING ->
+                seen.watched(V1ClusterRoleBinding.class).stream()
+                        .filter(binding -> binding.getMetadata().getName().endsWith(name))
+                        .findFirst()
+                        .map(EMPTY::delete)
+                        .orElse(EMPTY);
+            case REGISTRATION -> EMPTY.run(new Call(name, "unregister"));
+            case ACCOUNT -> closeAccount();
+            default -> roll(Rollout.of(seen, job("last-backup:1")));
+        };
+    }
+
+    /** For the rules of 0.2, where the reconciler also plans the cleanup. */
+    Plan<Status> cleanUpAndRelease() {
+        if (!seen.meta().finalizers().contains(finalizer)) {
+            return EMPTY;
+        }
+        Plan<Status> plan = cleanUp();
+        if (program.is(Trait.EXPLICIT_REMOVAL)) {
+            return plan.release(finalizer);
+        }
+        return complete ? plan : plan.finalizer(finalizer);
+    }
+
+    private Plan<Status> closeAccount() {
+        Rollout server = server();
+        Plan<Status> backup = roll(Rollout.of(seen, job("last-backup:1")));
+        Plan<Status> plan = program.is(Trait.V0_3)
+                ? EMPTY.applyAndWait(server).and(backup)
+                : EMPTY.apply(server).when(server.complete(), backup);
+        return plan.run(new Call(name, "drop " + account()));
+    }
+
+    private String account() {
+        return seen.remembered(name).orElse(seen.meta().name());
+    }
+
+    private Plan<Status> runOnce(String verb, String token) {
+        complete = seen.remembered(name).equals(Optional.of(token));
+        if (program.is(Trait.V0_3)) {
+            return report(EMPTY.runOnce(name, token, new Call(name, verb)));
+        }
+        return report(complete ? EMPTY : EMPTY.run(new Call(name, verb)).remember(name, token));
+    }
+
+    private Plan<Status> roll(Rollout rollout) {
+        complete &= rollout.complete();
+        return report(awaited ? EMPTY.applyAndWait(rollout) : EMPTY.apply(rollout));
+    }
+
+    private Plan<Status> patchVersion(V1ConfigMap map) {
+        // after a step that waits, even a patch without an effect would stop the plan
+        return program.is(Trait.V0_3) && version.equals(map.getData().get("version"))
+                ? EMPTY
+                : EMPTY.patch(map, Map.of("data", Map.of("version", version)));
+    }
+
+    private static Plan<Status> applyClaim(V1ObjectMeta meta) {
+        return EMPTY.apply(Resources.persistentVolumeClaim(meta, "1Gi", null));
+    }
+
+    private Rollout server() {
+        return Rollout.of(seen, Resources.deployment(meta(), labels(), 1, pods(image("server"), "Always")))
+                .autoscaled();
+    }
+
+    private Rollout copy() {
+        V1Job job = job(image("copy"));
+        job.getSpec().backoffLimit(0);
+        return Rollout.of(seen, job);
+    }
+
+    private String image(String repository) {
+        return seen.spec().typo() ? Situation.TYPO : repository + ":" + version;
+    }
+
+    private String childName() {
+        return seen.meta().name() + "-" + name;
+    }
+
+    private Plan<Status> report(Plan<Status> plan) {
+        return plan.condition(Condition.of(name, complete, "Observed", "start " + start));
+    }
+
+    private Plan<Status> labelSecret() {
+        V1ObjectMeta meta = meta().putLabelsItem("backup", "yes");
+        // an apply would give a retained Secret an owner
+        return program.is(Trait.RETAINED_SECRETS)
+                ? generate(meta)
+                : generate(meta()).apply(new V1Secret().metadata(meta));
+    }
+
+    private Plan<Status> generate(V1ObjectMeta meta) {
+        return EMPTY.generate(secret(meta));
+    }
+
+    private GeneratedSecret secret(V1ObjectMeta meta) {
+        var secret = GeneratedSecret.of(new V1Secret().metadata(meta)).password("password");
+        secret = program.is(Trait.SYNCED_SECRETS) ? secret.synced() : secret;
+        return program.retainsSecretOf(feature) ? secret.retained() : secret;
+    }
+
+    private Optional<V1ConfigMap> observedMap() {
+        return seen.owned(V1ConfigMap.class, childName());
+    }
+
+    private Map<String, String> labels() {
+        return new TreeMap<>(Map.of("run", now.id, "site", site, "part", name));
+    }
+
+    private V1ObjectMeta meta() {
+        return seen.childMeta(name).namespace(Site.namespaceOf(site)).labels(labels());
+    }
+
+    private V1ConfigMap map(V1ObjectMeta meta) {
+        return new V1ConfigMap().metadata(meta).putDataItem("version", version);
+    }
+
+    private V1PodTemplateSpec pods(String image, String restart) {
+        return new V1PodTemplateSpec()
+                .metadata(new V1ObjectMeta().labels(labels()))
+                .spec(new V1PodSpec()
+                        .restartPolicy(restart)
+                        .addContainersItem(new V1Container().name("main").image(image)));
+    }
+
+    private V1Job job(String image) {
+        var pods = pods(image, "Never");
+        pods.getMetadata().getLabels().remove("site"); // or another namespace would change the input
+        return new V1Job().metadata(meta()).spec(new V1JobSpec().template(pods));
+    }
+
+    private V1StatefulSet database() {
+        var pods = pods("database:" + release, "Always");
+        pods.getSpec()
+                .getContainers()
+                .get(0)
+                .addEnvFromItem(new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(childName())));
+        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), version + "Gi", null);
+        var set = Resources.statefulSet(meta(), labels(), 1, pods);
+        set.getSpec().serviceName(name).addVolumeClaimTemplatesItem(claim);
+        return set;
+    }
+
+    private V1ClusterRoleBinding binding() {
+        // without the site, twins want the same binding, and one of them needs a person
+        String prefix = program.is(Trait.V0_3) ? site : now.id;
+        return new V1ClusterRoleBinding()
+                .metadata(new V1ObjectMeta().name(prefix + "." + childName()).labels(labels()))
+                .roleRef(new V1RoleRef()
+                        .apiGroup("rbac.authorization.k8s.io")
+                        .kind("ClusterRole")
+                        .name("view"))
+                .addSubjectsItem(
+                        new RbacV1Subject().kind("ServiceAccount").name("app").namespace(Site.namespaceOf(site)));
+    }
+}

@@ -8,6 +8,7 @@ import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.fields.Adoption;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class ControllerOptions {
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
         return with(new EngineSettings.Loop(
-                new Backoff(first, longest), loop.sources(), loop.adoption(), loop.readyDespite()));
+                new Backoff(first, longest), loop.sources(), loop.adoption(), loop.readyDespite(), loop.keptKeys()));
     }
 
     /**
@@ -76,7 +77,8 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return with(new EngineSettings.Loop(loop.backoff(), sources, loop.adoption(), loop.readyDespite()));
+        return with(new EngineSettings.Loop(
+                loop.backoff(), sources, loop.adoption(), loop.readyDespite(), loop.keptKeys()));
     }
 
     /**
@@ -133,7 +135,27 @@ public final class ControllerOptions {
                 loop.backoff(),
                 loop.sources(),
                 loop.adoption(),
-                loop.readyDespite().or(harmless)));
+                loop.readyDespite().or(harmless),
+                loop.keptKeys()));
+    }
+
+    /**
+     * Declares that a {@linkplain Plan#remember remembered} value also holds for a resource that is created again from an export, with
+     * or without its data. With {@link Defaults#V0_3}, the library otherwise asks the user about the value before it runs a plan.
+     *
+     * <pre>{@code
+     * ControllerOptions.of(SITE).keepsWhenRecreated("first-image")
+     * }</pre>
+     *
+     * <p>Use this for a setting, and not for the record of work that has been done. A copy under another name does not get the value.
+     *
+     * @throws IllegalArgumentException if no value can have this key
+     */
+    public ControllerOptions keepsWhenRecreated(String key) {
+        Remembered.check(key, null);
+        var keys = Set.copyOf(Sets.union(loop.keptKeys(), Set.of(key)));
+        return with(
+                new EngineSettings.Loop(loop.backoff(), loop.sources(), loop.adoption(), loop.readyDespite(), keys));
     }
 
     /**
@@ -205,7 +227,7 @@ public final class ControllerOptions {
 
     private ControllerOptions with(Adoption more) {
         Adoption all = loop.adoption().and(more);
-        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all, loop.readyDespite()));
+        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all, loop.readyDespite(), loop.keptKeys()));
     }
 
     private ControllerOptions with(EngineSettings.Loop changed) {

@@ -21,7 +21,7 @@ final class ClusterResources {
     static Plan<PostgresStatus> all(Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan) {
         String name = seen.meta().name();
         // a lost Secret is reported, but must not prevent a failover
-        var whole = plan.independently(Plan.<PostgresStatus>withoutStatus().generate(passwords(seen)));
+        var whole = plan.independently(part -> part.generate(passwords(seen)));
         var ports = Map.of("postgres", PostgresCluster.CLIENT_PORT);
         return whole.apply(Resources.headlessService(meta(seen, name), PostgresCluster.labels(seen.meta()), ports))
                 .apply(Resources.service(meta(seen, name + "-primary"), selecting(seen, "primary"), ports))

@@ -12,7 +12,7 @@ import java.util.Optional;
  * without {@code spec.image} keeps the default with which it runs.
  */
 final class InstanceImage {
-    private static final String REMEMBERED = "default-image";
+    static final String REMEMBERED = "default-image";
 
     private InstanceImage() {}
 

@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Measure;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -24,7 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The PostgreSQL operator. */
+/**
+ * The PostgreSQL operator. A program that embeds it selects the {@link Defaults}, as {@link #main} does, because they also apply to the
+ * controllers that the program adds.
+ */
 public final class PostgresOperator {
     private static final String NAME = "postgres-operator";
 
@@ -38,7 +42,10 @@ public final class PostgresOperator {
 
     /** The operator with the given client of the instances. */
     public static Operator create(Asking instances) {
-        return Operator.named(NAME).crd(PostgresCluster.CRD).controller(controller(instances));
+        return Operator.named(NAME)
+                .crd(PostgresCluster.CRD)
+                .controller(controller(instances))
+                .options(ControllerOptions.of(PostgresCluster.WHOLE).keepsWhenRecreated(InstanceImage.REMEMBERED));
     }
 
     /** The operator as the manifest installs it: with leader election and the conversion webhook. */
@@ -54,6 +61,7 @@ public final class PostgresOperator {
     public static void main(String[] args) {
         var agents = new Agents(PostgresCluster.STATE_PORT);
         installed((addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)))
+                .defaults(Defaults.V0_3)
                 .run(args);
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.postgres;
 
+import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
@@ -12,6 +13,7 @@ public final class BothVersions {
 
     public static Operator operator(Asking instances) {
         return Operator.named("postgres-operator")
+                .defaults(Defaults.V0_3)
                 .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
                 .controller(PostgresOperator.controller(instances));
     }

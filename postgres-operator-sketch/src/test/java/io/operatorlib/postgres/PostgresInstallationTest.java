@@ -2,6 +2,7 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.Defaults;
 import io.operatorlib.testing.CrdRevisions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,13 +16,15 @@ class PostgresInstallationTest {
     @Test
     void aChangedSchemaHasANewRevision() {
         CrdRevisions.verify(
-                PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>())),
+                PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
+                        .defaults(Defaults.V0_3),
                 Path.of("crd-revisions.txt"));
     }
 
     @Test
     void theShippedManifestIsTheGeneratedOne() throws IOException {
         String generated = PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
+                .defaults(Defaults.V0_3)
                 .installManifest("--replicas=1", "--skip-crds");
         if (Boolean.getBoolean("manifest.write")) {
             Files.writeString(SHIPPED, generated);

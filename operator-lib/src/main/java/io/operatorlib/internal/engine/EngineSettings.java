@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine;
 
+import com.google.common.collect.Sets;
 import io.operatorlib.Defaults;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
@@ -62,8 +63,13 @@ public record EngineSettings(
 
     /** The settings of the controllers of one kind. */
     public record Loop(
-            Backoff backoff, List<EventSource> sources, Adoption adoption, Predicate<Outcome.Failed> readyDespite) {
-        public static final Loop DEFAULT = new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE, failed -> false);
+            Backoff backoff,
+            List<EventSource> sources,
+            Adoption adoption,
+            Predicate<Outcome.Failed> readyDespite,
+            Set<String> keptKeys) {
+        public static final Loop DEFAULT =
+                new Loop(Backoff.RECONCILE, List.of(), Adoption.NONE, failed -> false, Set.of());
 
         public Loop and(Loop other) {
             var delays = Stream.of(backoff, other.backoff)
@@ -80,14 +86,16 @@ public record EngineSettings(
                             .distinct()
                             .toList(),
                     adoption.and(other.adoption),
-                    readyDespite.or(other.readyDespite));
+                    readyDespite.or(other.readyDespite),
+                    Set.copyOf(Sets.union(keptKeys, other.keptKeys)));
         }
     }
 
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) -> new Loop(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite()));
+        quiet.replaceAll((kind, loop) ->
+                new Loop(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite(), loop.keptKeys()));
         return new EngineSettings(
                 namespaces,
                 namespaceLabels,

@@ -247,7 +247,8 @@ final class KeyReconciler<S, T> {
         }
         Optional<Reconciler<S, T>> function;
         try {
-            function = executor.chooseFunction(attempt, from);
+            function = executor.chooseFunction(
+                    attempt, from, context.settings.of(from.seen().kind()).keptKeys());
         } catch (StaleObservationException | LeadershipLostException e) {
             return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package io.operatorlib.postgres.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Defaults;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.postgres.BothVersions;
@@ -67,8 +68,9 @@ final class TestCluster {
         this(
                 sim,
                 role,
-                (cluster, instances) -> cluster.operator(ports ->
-                        PostgresOperator.create(instances.asking(ports)).start(ports.environment())));
+                (cluster, instances) -> cluster.operator(ports -> PostgresOperator.create(instances.asking(ports))
+                        .defaults(Defaults.V0_3)
+                        .start(ports.environment())));
     }
 
     /** A cluster with two replicas of the operator. */
@@ -78,6 +80,7 @@ final class TestCluster {
                 sim,
                 role,
                 (cluster, instances) -> cluster.replicas(ports -> PostgresOperator.create(instances.asking(ports))
+                        .defaults(Defaults.V0_3)
                         .leaderElection(election.identity(ports.incarnation()))
                         .start(ports.environment())));
     }

@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
@@ -78,6 +79,10 @@ final class Apps implements AutoCloseable {
 
     /** Starts an operator, in place of the one that runs. */
     void start(Defaults defaults, Controller<?, ?>... controllers) {
+        start(defaults, ControllerOptions.of(controllers[0].kind()), controllers);
+    }
+
+    void start(Defaults defaults, ControllerOptions options, Controller<?, ?>... controllers) {
         var operator = Operator.named("apps").defaults(defaults).crd(Crd.hub(controllers[0].kind()));
         for (Controller<?, ?> controller : controllers) {
             operator = operator.controller(controller.handles(Call.class, (call, seen, context) -> {
@@ -87,7 +92,7 @@ final class Apps implements AutoCloseable {
                 calls.add(call.what());
             }));
         }
-        releases.add(operator);
+        releases.add(operator.options(options));
         if (releases.size() == 1) {
             cluster.operator(ports -> processes.add(Iterables.getLast(releases).start(ports.environment())));
         } else {

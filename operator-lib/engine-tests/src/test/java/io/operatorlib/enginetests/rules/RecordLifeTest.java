@@ -16,6 +16,7 @@ import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -215,6 +216,30 @@ class RecordLifeTest {
         apps.create(export);
 
         assertThat(apps.reconciled("a")).startsWith("False Recreated");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first-size, True", "another-key, False Recreated"})
+    void anExportAsksNothingIfTheAuthorKeepsAllItsValues(String secondKey, String reconciled) {
+        apps.start(
+                Defaults.V0_3,
+                ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
+                controller()
+                        .reconcile(seen -> plan().remember(
+                                        "first-text",
+                                        seen.remembered("first-text")
+                                                .orElse(seen.spec().text()))
+                                .remember("first-size", "1")));
+        apps.declare("a", "first");
+        apps.declare("a", "second");
+        JsonObject export = apps.export("a", "a");
+        apps.delete("a");
+
+        apps.create(export);
+
+        assertThat(apps.reconciled("a")).startsWith(reconciled);
+        assertThat(Json.text(apps.get("a"), "metadata", "annotations", "remembered.operatorlib.io/first-text"))
+                .isEqualTo("first");
     }
 
     @Test

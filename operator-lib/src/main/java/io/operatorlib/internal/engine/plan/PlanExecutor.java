@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -97,7 +98,8 @@ public final class PlanExecutor<S, T> {
      *
      * @throws StepRefusedException if a user has to say whether the remembered values belong to the resource
      */
-    public Optional<Reconciler<S, T>> chooseFunction(ReconcileAttempt attempt, Snapshot<S, T> from) {
+    public Optional<Reconciler<S, T>> chooseFunction(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Set<String> keptKeys) {
         boolean deleting = from.meta().deleting();
         Optional<Reconciler<S, T>> function = deleting && runsAsStated(() -> true)
                 ? services.finalizers().findDue(from.meta()).map(DeclaredCleanup::function)
@@ -107,7 +109,8 @@ public final class PlanExecutor<S, T> {
         }
         var inherited = new InheritedValues(services.runner().objects().memory(), attempt, from);
         inherited.warnOfCopy();
-        if (inference.isEmpty() && !inherited.settle(() -> services.pruner().hasStrays(from.key()))) {
+        if (inference.isEmpty()
+                && !inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))) {
             return Optional.of(seen -> Plan.withoutStatus());
         }
         return function;

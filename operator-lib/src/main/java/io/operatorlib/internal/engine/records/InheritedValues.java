@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.JobRun;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,12 +33,13 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
     /**
      * Makes the values the resource's own, or discards them.
      *
+     * @param keptKeys those of the values that hold with or without the data, as the author has declared
      * @param childrenRestored tells whether children have arrived with the resource
      * @return false for a resource that was deleted before that was decided. No plan has run for it, and its cleanup would destroy what
      *     belongs to the original
      * @throws StepRefusedException if the user has to decide
      */
-    public boolean settle(BooleanSupplier childrenRestored) {
+    public boolean settle(Set<String> keptKeys, BooleanSupplier childrenRestored) {
         if (readAnnotation(RememberedValues.HEADER).isEmpty()
                 && RememberedValues.storedCopy(from.object()).isEmpty()) {
             return true;
@@ -56,7 +58,8 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
             throw new StaleObservationException("the values of the original were discarded");
         }
         if (isConfirmed(moved)
-                || (!moved && areCheckedAnyway(known))
+                || known.values().keySet().stream()
+                        .allMatch(key -> keptKeys.contains(key) || (!moved && isCheckedAnyway(key)))
                 || childrenRestored.getAsBoolean()
                 || memory.hasRestoredManagers(from)) {
             memory.adopt(attempt, from);
@@ -90,10 +93,9 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
     }
 
     /** The record of a Secret or of a tracked child skips no work: its step looks at the object itself. */
-    private static boolean areCheckedAnyway(RememberedValues known) {
-        return known.values().keySet().stream()
-                .noneMatch(key -> Remembered.isReconcilersAnnotation(Remembered.PREFIX + key)
-                        || JobRun.isRecord(Remembered.PREFIX + key));
+    private static boolean isCheckedAnyway(String key) {
+        return !(Remembered.isReconcilersAnnotation(Remembered.PREFIX + key)
+                || JobRun.isRecord(Remembered.PREFIX + key));
     }
 
     private String readAnnotation(String name) {

@@ -6,9 +6,11 @@ import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.File;
@@ -116,6 +118,21 @@ class ExamplesUpgradeIT {
             assertThat(state())
                     .as(classPath.equals(released) ? "rolled back" : "upgraded")
                     .isEqualTo(before);
+            if (!classPath.equals(released)) {
+                JsonObject wiki = list(WIKIS).get(0);
+                assertThat(RememberedValues.of(wiki).uid())
+                        .as("with Defaults.V0_3, the records name their resource")
+                        .isEqualTo(Json.uid(wiki));
+            }
+        }
+        assertNoFinalizerIsStuck();
+    }
+
+    private void assertNoFinalizerIsStuck() throws Exception {
+        assertThat(Json.list(list(TENANTS).get(0), "metadata", "finalizers")).hasSize(1);
+        for (KindRef kind : List.of(TENANTS, PORTALS, WIKIS)) {
+            client.delete(kind, Json.key(list(kind).get(0)), DeleteOptions.DEFAULT);
+            await(() -> assertThat(list(kind)).isEmpty());
         }
     }
 

@@ -43,6 +43,7 @@ class OperatorUpgradeE2E {
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String CLUSTERS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdclusters";
     private static final String CORE = "/api/v1/namespaces/default/";
+    private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
 
     /** The last release without encrypted backups and without the spare CA. */
     private static final String BEFORE_ENCRYPTION = "f42bc985";
@@ -90,6 +91,27 @@ class OperatorUpgradeE2E {
             kubectl get cronjob/encrypted-backup -o yaml
             """;
 
+    /** Its claim does not exist, so the Job is still under way when the operator changes. */
+    private static final String SINGLE_BACKUP = """
+            kubectl create -f - <<END
+            apiVersion: etcd.database.coreos.com/v1
+            kind: EtcdBackup
+            metadata: {name: single}
+            spec: {cluster: db, volume: {claimName: b}}
+            END
+            """;
+
+    /** One release stores the finalizer of this cluster, and the next one has to remove it. */
+    private static final String PROTECTED_CLUSTER = """
+            kubectl create -f - <<END
+            apiVersion: etcd.database.coreos.com/v1
+            kind: EtcdCluster
+            metadata: {name: protected}
+            spec: {size: 1, version: 3.6.16, paused: true, deletionProtection: true}
+            END
+            kubectl wait etcdcluster/protected --for=jsonpath={.metadata.finalizers} --timeout=3m
+            """;
+
     static List<Arguments> upgrades() {
         return List.of(
                 Arguments.of("kubectl", Releases.last()),
@@ -115,6 +137,8 @@ class OperatorUpgradeE2E {
             cluster.awaitOperator(earlier);
             cluster.run(earlier, "kubectl apply --validate=ignore -f ../clusters.yaml");
             awaitReconciled(cluster);
+            cluster.run(earlier, SINGLE_BACKUP);
+            Await.until("the backup has a Job", () -> !cluster.list(JOBS).isEmpty());
 
             change(cluster, today, command("Upgrade the operator", helm));
             // adds the fields that the earlier release lacks
@@ -166,6 +190,7 @@ class OperatorUpgradeE2E {
     }
 
     private static void change(ClusterOfReleases cluster, Release to, String command) throws Exception {
+        cluster.run(to, PROTECTED_CLUSTER);
         var before = describeClusters(cluster);
         // a write under an older CRD would remove fields
         String label = "kubectl label etcdclusters --all --overwrite written=$$\n";
@@ -178,6 +203,7 @@ class OperatorUpgradeE2E {
                         + "kubectl patch etcdcluster db --subresource=status --type=merge -p '{\"status\":{\"ready\":0}}'");
         awaitReconciled(cluster);
         assertThat(describeClusters(cluster)).as("after %s", command).isEqualTo(before);
+        cluster.run(to, "kubectl delete etcdcluster protected --timeout=3m");
     }
 
     private static void awaitSpare(ClusterOfReleases cluster, boolean exists) {
@@ -215,9 +241,11 @@ class OperatorUpgradeE2E {
     private static Map<String, String> describeClusters(ClusterOfReleases cluster) {
         var state = new TreeMap<String, String>();
         for (String kind : List.of(
-                CLUSTERS, CORE + "pods", CORE + "services", CORE + "persistentvolumeclaims", CORE + "secrets")) {
+                CLUSTERS, JOBS, CORE + "pods", CORE + "services", CORE + "persistentvolumeclaims", CORE + "secrets")) {
             for (JsonObject object : cluster.list(kind)) {
-                if (Json.key(object).name().equals(SPARE)) {
+                boolean podOfJob = Json.objects(object, "metadata", "ownerReferences").stream()
+                        .anyMatch(owner -> Json.text(owner, "kind").equals("Job"));
+                if (podOfJob || Json.key(object).name().equals(SPARE)) {
                     continue;
                 }
                 String name = kind + "/" + Json.key(object).name();

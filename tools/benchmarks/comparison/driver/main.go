@@ -38,7 +38,7 @@ var contenders = []contender{
 var (
 	options         = flag.NewFlagSet("run", flag.ExitOnError)
 	operatorsOption = options.String("operators", strings.Join(contenderNames(), ","), "the operators")
-	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also cold and unrelated")
+	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also compiled, cold and unrelated")
 	rounds          = options.Int("rounds", 30, "the measured batches of each operator; at least 2")
 	forks           = options.Int("forks", 1, "how often each scenario runs with new processes")
 	warmUp          = options.Int("warm-up", 20, "the batches before those")

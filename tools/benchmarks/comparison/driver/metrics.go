@@ -34,6 +34,19 @@ func cpu(pid int) float64 {
 	return millis(time.Duration(now.Nano()))
 }
 
+// compilerCPU is the CPU time of a JVM's compiler threads, and zero for any other process.
+func compilerCPU(pid int) (sum float64) {
+	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*", pid))
+	check(err)
+	for _, thread := range threads {
+		// Linux cuts a name such as "C1 CompilerThread0" to 15 characters. A thread that has just ended has none.
+		if name, _ := os.ReadFile(thread + "/comm"); strings.Contains(string(name), "CompilerThre") {
+			sum += millis(time.Duration(parseNumber(strings.Fields(read(thread + "/schedstat"))[0])))
+		}
+	}
+	return sum
+}
+
 // serverCPU is the CPU time of kube-apiserver and etcd.
 func serverCPU() (sum float64) {
 	for line := range strings.Lines(read(filepath.Join(filepath.Dir(kubeconf), "pids"))) {

@@ -28,6 +28,8 @@ var (
 	roundTrips  = quantity{"", middleMean, true}
 	memory      = quantity{" MiB", mean, true}
 	count       = quantity{"", mean, false}
+	// It tends to zero, so a ratio would mean nothing.
+	compilerTime = quantity{" ms", mean, false}
 )
 
 type row struct {

@@ -33,10 +33,11 @@ type scenario struct {
 var scenarios = []scenario{
 	{"distant", 5, 100, withFiveChildren, playDistant},
 	{"unread-status", 5, 50, withFiveChildren, playUnreadStatus},
-	{"five-children", 5, 50, withFiveChildren, playFiveChildren},
+	{"five-children", 5, 50, withFiveChildren + ",release", playFiveChildren},
 	{"restart", 5, 25, "go,go-predicate,go-apply,josdk", playRestart},
 	{"one-child", 1, 500, withOneChild, playOneChild},
 	{"start", 1, 0, withOneChild, playStart},
+	{"compiled", 5, 50, withFiveChildren + ",release", playCompiled},
 	{"cold", 1, 2000, "go,release", playCold},
 	{"unrelated", 1, 100, "go,release", playUnrelated},
 }
@@ -97,10 +98,11 @@ func measureCPU(operators []*operator, what string, rounds, size int, change fun
 	interleave(operators, *warmUp, work)
 	before := countReconciles(operators)
 	interleave(operators, rounds, func(o *operator) {
-		own, server := cpu(o.pid), serverCPU()
+		compiler, own, server := compilerCPU(o.pid), cpu(o.pid), serverCPU()
 		work(o)
 		results.add(what+": the operator's CPU time", operatorTime, o.name, (cpu(o.pid)-own)/float64(size))
 		results.add(what+": the server's CPU time", typicalTime, o.name, (serverCPU()-server)/float64(size))
+		results.add(what+": the JIT compiler's part of the operator's time", compilerTime, o.name, max(0, compilerCPU(o.pid)-compiler)/float64(size))
 	})
 	for i, after := range countReconciles(operators) {
 		results.add(what+": reconciles", count, operators[i].name, (after-before[i])/float64(rounds*size))
@@ -163,6 +165,18 @@ func playFiveChildren(operators []*operator, resources int) {
 	}
 	measureCPU(operators, "five children, edit", *rounds, senders, (*operator).edit)
 	measureMemory(operators, fmt.Sprintf("five children, %d resources", resources))
+}
+
+// playCompiled measures the same edit after eight times the warm-up. The compiler's own CPU time shows whether that was enough.
+func playCompiled(operators []*operator, resources int) {
+	for _, o := range operators {
+		o.bringUp(resources)
+	}
+	interleave(operators, *warmUp*7, func(o *operator) {
+		o.edit(senders)
+		o.awaitStatus()
+	})
+	measureCPU(operators, "five children, edit, code compiled", *rounds, senders, (*operator).edit)
 }
 
 func playRestart(operators []*operator, resources int) {

@@ -24,7 +24,7 @@ import io.operatorlib.Rollout;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** The operator with five children on operator-lib. */
+/** The operator with five children on operator-lib. It is also compiled against the last release. */
 public class FiveChildren {
     static Plan<GadgetStatus> reconcile(Observed<GadgetSpec, GadgetStatus> seen) {
         Reconciles.count();

@@ -3,6 +3,7 @@ package bench;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -48,6 +49,7 @@ public class GadgetOperator {
 
     static void run(Controller<GadgetSpec, GadgetStatus> controller) {
         Operator.named("gadget")
+                .defaults(Defaults.V0_3)
                 .namespaces(List.of(System.getenv("POD_NAMESPACE")))
                 .controller(controller)
                 .httpPort(0)

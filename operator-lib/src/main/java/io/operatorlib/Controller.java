@@ -423,7 +423,10 @@ public record Controller<S, T>(
     /**
      * Declares a finalizer, which plans can then keep on a resource with {@link Plan#finalizer}. The controller removes
      * only finalizers that it declares.
+     *
+     * @deprecated use {@link #cleanup}
      */
+    @Deprecated(since = "0.3.0")
     public Controller<S, T> finalizer(String name) {
         return draft().withFinalizers(plus(finalizers, name)).build();
     }

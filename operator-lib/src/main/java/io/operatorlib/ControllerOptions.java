@@ -93,8 +93,11 @@ public final class ControllerOptions {
 
     /**
      * Removes what may protect or hold data only if a plan names it: a finalizer by {@link Plan#release}, so that an early return skips
-     * no cleanup, and a custom resource by {@link Plan#prune(ObjectKind)}. New operators should set this.
+     * no cleanup, and a custom resource by {@link Plan#prune(ObjectKind)}.
+     *
+     * @deprecated use {@link Defaults#V0_3}, which includes it
      */
+    @Deprecated(since = "0.3.0")
     public ControllerOptions explicitRemoval() {
         return with(EngineSettings.Flag.EXPLICIT_REMOVAL);
     }

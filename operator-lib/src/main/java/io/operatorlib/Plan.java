@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps in order
  * @param conditions one of each type
  * @param notes the Kubernetes Events
- * @param finalizers those of {@link #finalizer}
+ * @param finalizers those that a plan with {@link Defaults#V0_2} keeps
  * @param requeueAfter when to reconcile again, even if nothing changes
  */
 public record Plan<T>(
@@ -378,7 +378,10 @@ public record Plan<T>(
      * <pre>{@code
      * return plan.apply(migration).when(migration.complete(), server(seen));
      * }</pre>
+     *
+     * @deprecated use {@link #applyAndWait} or {@link #waitUntil} to wait, and an {@code if} to leave steps out
      */
+    @Deprecated(since = "0.3.0")
     public Plan<T> when(boolean ready, Plan<? extends T> other) {
         if (ready) {
             return and(other);
@@ -466,7 +469,10 @@ public record Plan<T>(
     /**
      * Keeps a finalizer on the resource. The controller must declare it with {@link Controller#finalizer}. It ends with
      * {@link #release}, and without {@link ControllerOptions#explicitRemoval} also with any plan for a deleted resource that leaves it out.
+     *
+     * @deprecated use {@link Controller#cleanup}, whose finalizer the library stores
      */
+    @Deprecated(since = "0.3.0")
     public Plan<T> finalizer(String name) {
         return new Plan<>(status, steps, conditions, notes, plus(finalizers, name), requeueAfter);
     }
@@ -478,7 +484,10 @@ public record Plan<T>(
      * <pre>{@code
      * return plan.apply(lastBackup).when(lastBackup.complete(), dropUser).release(FINALIZER);
      * }</pre>
+     *
+     * @deprecated use {@link Controller#cleanup}, whose finalizer the library removes
      */
+    @Deprecated(since = "0.3.0")
     public Plan<T> release(String finalizer) {
         return run(new FinalizerRelease(Objects.requireNonNull(finalizer)));
     }

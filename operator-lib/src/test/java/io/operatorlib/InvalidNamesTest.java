@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A name that no API server accepts is refused when the operator is put together. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class InvalidNamesTest {
     record Spec(String text) {}
 

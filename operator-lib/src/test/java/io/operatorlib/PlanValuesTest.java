@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Joined plans, causes of failures, and hashes of content. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class PlanValuesTest {
     record Call(String name) implements ExternalAction {}
 

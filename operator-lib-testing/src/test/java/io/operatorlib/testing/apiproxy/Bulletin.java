@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * keeps a ConfigMap for each of its pages. An incarnation of the operator that is killed has a proxy to itself, which
  * closes at that moment, so that nothing it still does is heard of; the next one follows at once.
  */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class Bulletin implements AutoCloseable {
     record Spec(List<String> pages) {}
 

@@ -33,6 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class OperatorAutoConfigurationTest {
     record PageSpec(String text) {}
 

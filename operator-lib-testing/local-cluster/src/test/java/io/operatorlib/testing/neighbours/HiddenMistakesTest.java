@@ -47,6 +47,7 @@ import testsupport.ShortCase;
 
 /** Mistakes that leave the expectations true and the compared fields right.  */
 @LargeOnly
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class HiddenMistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/account";
     private static final String CORE = "/api/v1/namespaces/default/";

@@ -30,6 +30,7 @@ import testsupport.Samples;
 
 /** Each neighbour finds its example mistake, and lets the repaired twin pass. */
 @Sampled
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class MistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/clean-up";
 

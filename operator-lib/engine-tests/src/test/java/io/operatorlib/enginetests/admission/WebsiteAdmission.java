@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.Objects;
 
 /** An operator with admission webhooks, and the checks that its user makes on each kind of cluster. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class WebsiteAdmission {
     static final String NAME = "websites";
     static final KindRef WEBSITES = KindRef.of(Websites.V2);

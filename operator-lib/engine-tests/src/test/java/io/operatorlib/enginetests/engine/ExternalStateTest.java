@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ExternalStateTest {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 

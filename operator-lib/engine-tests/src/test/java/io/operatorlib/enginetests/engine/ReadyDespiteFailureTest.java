@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link ControllerOptions#readyDespite}, for a plan with two independent ConfigMaps. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ReadyDespiteFailureTest {
     @ParameterizedTest
     @CsvSource({"dashboard, True Serving", "page, Unknown NotReconciled", "dashboard|page, Unknown NotReconciled"})

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class StepsTest {
 
     private static V1ConfigMap page(Observed<GreetingSpec, GreetingStatus> seen, String name) {

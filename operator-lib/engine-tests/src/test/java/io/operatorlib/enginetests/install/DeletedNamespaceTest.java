@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An operator with the roles of its manifest, whose watched namespace is deleted. The tests act as the namespace controller. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class DeletedNamespaceTest {
     private static final String FINALIZER = "example.com/account";
     private static final String GREETINGS = "/apis/demo.operatorlib.io/v1/namespaces/shop/greetings";

@@ -30,6 +30,7 @@ import testsupport.Programs;
 
 /** What Helm 3 and 4 render from a generated chart. */
 @Timeout(120)
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class GeneratedChartIT {
     @TempDir
     Path folder;

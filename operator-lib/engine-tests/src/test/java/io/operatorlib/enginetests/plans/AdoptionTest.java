@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The takeover from another operator under faults, and options that are refused. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class AdoptionTest {
     private static final ResourceKey KEY = new ResourceKey("default", "app");
 

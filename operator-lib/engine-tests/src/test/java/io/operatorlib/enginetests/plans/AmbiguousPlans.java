@@ -37,6 +37,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The calls whose meanings differ between f42bc985 and 0.2.0. The program prints what each has done. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class AmbiguousPlans {
     private static final Plan<Status> EMPTY = Plan.of(Status.of(""));
 

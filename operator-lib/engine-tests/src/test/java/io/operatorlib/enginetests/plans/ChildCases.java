@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Pruning, the order of children, generated Secrets, and remembered values. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface ChildCases {
     KindRef SECRETS = KindRef.assumed("v1", "Secret");
     KindRef CLAIMS = KindRef.assumed("v1", "PersistentVolumeClaim");

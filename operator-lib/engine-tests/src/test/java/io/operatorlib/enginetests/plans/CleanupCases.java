@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a deleted resource loses its finalizer. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface CleanupCases {
     String FINALIZER = "example.com/cleanup";
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pruning and rotations beside restores, waiting parts, typos and a second controller. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface CombinationCases {
     Workshop shop();
 

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What an apply removes and keeps, where the generated plans have no such history. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface FieldCases {
     Workshop shop();
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For which input a Job counts. The tests play Kubernetes' controllers. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface JobCases {
     Workshop shop();
 

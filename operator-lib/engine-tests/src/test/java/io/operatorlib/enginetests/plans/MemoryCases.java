@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is remembered has happened, and stays. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface MemoryCases {
     record Backup() implements ExternalAction {}
 

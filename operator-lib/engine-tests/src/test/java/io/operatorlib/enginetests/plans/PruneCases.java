@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose a child is, and when it may be pruned. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface PruneCases {
     Workshop shop();
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a plan must not lose when it leaves something out, and the ways out that a blocked plan names. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface RecoveryCases {
     Workshop shop();
 

@@ -33,6 +33,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Generated Secrets beside other steps, other owners and earlier volumes. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface SecretCases {
     Workshop shop();
 

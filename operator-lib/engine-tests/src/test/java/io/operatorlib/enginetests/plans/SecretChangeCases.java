@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that patch or delete the Secret of a {@code generate} step, which the operator has made or a user has supplied. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface SecretChangeCases {
     Workshop shop();
 

@@ -37,6 +37,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One release of the operator that a program describes, written in the way that first comes to mind. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class ProgramOperator {
     record Status(@Nullable String unused) {}
 

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The steps of one part. A part that takes time reports what it has finished in a condition with its name. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class Steps {
     private static final Plan<Status> EMPTY = Plan.withoutStatus();
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of fields that a client does not know, and of those that nobody set. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class JsonTrapsTest {
     private final Codec codec = new Codec();
 

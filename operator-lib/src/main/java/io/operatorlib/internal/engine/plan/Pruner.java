@@ -292,7 +292,7 @@ public final class Pruner {
         if (only == null && selectors.stream().anyMatch(each -> isCustom(each.kind())) && !warned.getAndSet(true)) {
             LOG.warn(
                     "prune() also deletes custom resources, which may hold data: use prune(kind) with"
-                            + " ControllerOptions.explicitRemoval kind={}",
+                            + " Defaults.V0_3 kind={}",
                     controller.kind());
         }
         return selectors;

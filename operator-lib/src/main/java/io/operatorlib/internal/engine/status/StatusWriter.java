@@ -186,7 +186,7 @@ public final class StatusWriter<S, T> {
         adopted.finalizers().stream()
                 .filter(name -> !finalizers.contains(name))
                 .forEach(name -> LOG.warn(
-                        "a finalizer of the former operator blocks deletions unless Controller.finalizer declares it"
+                        "a finalizer of the former operator blocks deletions unless Controller.cleanup declares it"
                                 + " resource=\"{}\" finalizer={}",
                         target,
                         name));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** The roles that an operator's wiring gives, and the check that it has them. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class AccessTest {
     private static final Caller GREETER = Caller.user("greeter");
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";

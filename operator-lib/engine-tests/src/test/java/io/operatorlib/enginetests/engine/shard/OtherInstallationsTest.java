@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Of several installations one acts on a resource at a time, and the last one that did cleans it up. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class OtherInstallationsTest {
     private static final String FINALIZER = "example.com/account";
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -43,6 +43,7 @@ import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Each resource is reconciled by one shard at a time, and a move neither removes nor repeats anything. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ShardsTest {
     private static final String HELD = "greeter.operatorlib.io/held-by";
     private static final String FINALIZER = "example.com/account";

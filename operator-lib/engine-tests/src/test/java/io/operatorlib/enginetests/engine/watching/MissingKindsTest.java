@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A controller whose children have a kind that is not installed yet, or was removed. */
+@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class MissingKindsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 

@@ -112,7 +112,7 @@ final class InferredStep<S, T> implements StepRule {
 
     private void change(String name) throws Exception {
         if (deleting && (leaf instanceof Node.Action || Cleanup.deletesOtherThanJob(step))) {
-            sequence.ledger.checkNoJobRuns();
+            sequence.ledger.checkNoJobRuns(this::isCleanup);
         }
         if (leaf instanceof Node.Action action) {
             run.perform(name, action, sequence.values);

@@ -16,6 +16,7 @@ import io.operatorlib.internal.kube.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -164,12 +165,19 @@ final class StepLedger {
                 .anyMatch(StepLedger::isBinding);
     }
 
-    /** A cleanup must not destroy what its last backup reads, whether that Job runs or has yet to start. */
-    void checkNoJobRuns() {
+    /**
+     * A cleanup must not destroy what its last backup reads, whether that Job runs or has yet to start.
+     *
+     * @param isCleanup false for a step that a live resource has too. It may be what the Job waits for, so it precedes the Job's start
+     */
+    void checkNoJobRuns(BooleanSupplier isCleanup) {
         check(
                 "the step does not run",
                 List.of(),
-                entries.stream().filter(entry -> entry.undone().isEmpty() ? isRunning(entry) : waitsWithJob(entry)));
+                entries.stream()
+                        .filter(entry -> entry.undone().isEmpty()
+                                ? isRunning(entry)
+                                : (waitsWithJob(entry) && isCleanup.getAsBoolean())));
     }
 
     private static boolean isRunning(Entry entry) {

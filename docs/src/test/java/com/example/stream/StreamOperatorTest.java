@@ -1,6 +1,7 @@
 package com.example.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.stream.StreamOperator.StreamSpec;
@@ -25,6 +26,7 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,21 @@ class StreamOperatorTest {
         assertThatThrownBy(() -> user.patch("{spec: {source: 'a,orders'}}")).hasMessageContaining("is busy");
         assertThatThrownBy(() -> user.patch("{spec: {source: 'a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q,r,s,t,u'}}"))
                 .hasMessageContaining("at most 20");
+    }
+
+    @Test
+    void aLookupThatNoFunctionReadsBlocksNothingAndLabelsFollowTheDefaults() {
+        StreamUser user = install(AdmissionWebhook.of(StreamOperator.STREAM)
+                .looksUp(V1ConfigMap.class, request -> {
+                    throw new IllegalStateException("the source is not set yet");
+                })
+                .defaults(request -> new StreamSpec(request.spec().source(), 5))
+                .labels(request -> Map.of("shards", "is-" + request.spec().shards()))
+                .validatesDeletion(request -> Verdict.allow()));
+
+        var stored = user.client().get(KindRef.of(StreamOperator.STREAM), new ResourceKey("default", "orders"));
+        assertThat(Json.text(stored, "metadata", "labels", "shards")).isEqualTo("is-5");
+        assertThatCode(user::delete).doesNotThrowAnyException();
     }
 
     // region unit

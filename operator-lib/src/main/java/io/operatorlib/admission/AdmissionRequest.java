@@ -67,8 +67,18 @@ public final class AdmissionRequest<S> {
 
     /** The same request with the result of a lookup, for example {@code withLookedUp(Selection.of(V1Secret.class), List.of())}. */
     public <O extends KubernetesObject> AdmissionRequest<S> withLookedUp(Selection<O, O> kind, List<O> found) {
+        List<KubernetesObject> copy = List.copyOf(found);
+        return withLookup(kind, () -> copy);
+    }
+
+    /**
+     * The same request with a lookup that is made when a function asks for its result.
+     *
+     * @hidden
+     */
+    public AdmissionRequest<S> withLookup(Selection<?, ?> kind, Supplier<List<KubernetesObject>> lookup) {
         var all = new LinkedHashMap<>(parts.lookedUp());
-        all.put(KindRef.of(kind), List.copyOf(found));
+        all.put(KindRef.of(kind), lookup);
         return new AdmissionRequest<>(parts.withLookedUp(all));
     }
 
@@ -131,12 +141,12 @@ public final class AdmissionRequest<S> {
     }
 
     private <O extends KubernetesObject> List<O> findLookedUp(Selection<O, O> selection) {
-        List<KubernetesObject> found = parts.lookedUp().get(KindRef.of(selection));
+        Supplier<List<KubernetesObject>> found = parts.lookedUp().get(KindRef.of(selection));
         if (found == null) {
             throw new IllegalStateException(KindRef.of(selection)
                     + " was not looked up: add looksUp to the webhook, or withLookedUp to the request of a test");
         }
-        return found.stream().map(selection.type()::cast).toList();
+        return found.get().stream().map(selection.type()::cast).toList();
     }
 
     /** The name of the user who sent the request. */

@@ -86,7 +86,7 @@ public final class AdmissionWebhook<S> {
     }
 
     /**
-     * Sets the function that returns labels to put on the object; its other labels stay. It gets the same request as {@link #defaults}.
+     * Sets the function that returns labels to put on the object; its other labels stay. Its request has the spec with the {@link #defaults}.
      *
      * @throws IllegalStateException if there is such a function already
      */
@@ -121,7 +121,7 @@ public final class AdmissionWebhook<S> {
     }
 
     /**
-     * Reads objects of a built-in kind from the API server before the other functions are called, for {@link AdmissionRequest#lookedUp}.
+     * Reads objects of a built-in kind from the API server when another function calls {@link AdmissionRequest#lookedUp}.
      * If a read fails, the request is rejected. The generated roles get the permission.
      *
      * @param names a pure function that names at most 20 objects, in the request's namespace or without one. It can use earlier lookups

@@ -35,5 +35,5 @@ abstract class RequestParts<S> {
 
     abstract List<String> groups();
 
-    abstract Map<KindRef, List<KubernetesObject>> lookedUp();
+    abstract Map<KindRef, Supplier<List<KubernetesObject>>> lookedUp();
 }

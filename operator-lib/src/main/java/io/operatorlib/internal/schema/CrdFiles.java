@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.openapi.models.V1JSONSchemaProps;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.util.List;
@@ -100,6 +101,12 @@ public final class CrdFiles {
         require(element.isJsonObject(), place + ": expected a schema, such as {type: string}");
         JsonObject schema = element.getAsJsonObject();
         removeEmpty(schema);
+        for (String keyword : schema.keySet()) {
+            require(
+                    V1JSONSchemaProps.openapiFields.contains(keyword),
+                    place.strip() + ": Kubernetes has no keyword " + keyword
+                            + "; check its spelling and its indentation, or remove it");
+        }
         schema.asMap()
                 .forEach((keyword, value) -> require(
                         hasItsForm(keyword, value),

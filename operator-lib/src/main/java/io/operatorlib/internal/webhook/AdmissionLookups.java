@@ -1,5 +1,6 @@
 package io.operatorlib.internal.webhook;
 
+import com.google.common.base.Suppliers;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ResourceKey;
@@ -16,6 +17,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -33,7 +35,7 @@ final class AdmissionLookups {
     private final KubeClient client;
 
     /** A lookup whose result is unknown. The message is for the user, and shows nothing of the object's content. */
-    static final class FailedException extends Exception {
+    static final class FailedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         FailedException(String message) {
@@ -45,15 +47,20 @@ final class AdmissionLookups {
         this.client = new KubeClient(kube);
     }
 
-    <S, O extends KubernetesObject> AdmissionRequest<S> addTo(
-            AdmissionRequest<S> request, AdmissionWebhook.Lookup<S, O> lookup) throws FailedException {
+    /** The objects are read on first use, so a lookup that fails affects only the functions that need it. */
+    <S> AdmissionRequest<S> addTo(AdmissionRequest<S> request, AdmissionWebhook.Lookup<S, ?> lookup) {
+        return request.withLookup(lookup.selection(), Suppliers.memoize(() -> read(request, lookup)));
+    }
+
+    private <S, O extends KubernetesObject> List<KubernetesObject> read(
+            AdmissionRequest<S> request, AdmissionWebhook.Lookup<S, O> lookup) {
         KindRef kind = KindRef.of(lookup.selection());
         var names = new TreeSet<>(lookup.names().apply(request));
         if (names.size() > MAX_NAMES) {
             throw new FailedException("the object refers to " + names.size() + " " + kind.plural()
                     + ", and the webhook reads at most " + MAX_NAMES);
         }
-        var found = new ArrayList<O>();
+        var found = new ArrayList<KubernetesObject>();
         for (String name : names) {
             var key = new ResourceKey(kind.namespaced() ? request.key().namespace() : "", name);
             try {
@@ -65,7 +72,7 @@ final class AdmissionLookups {
                         + ": try again, or see the log of the operator");
             }
         }
-        return request.withLookedUp(lookup.selection(), found);
+        return found;
     }
 
     private Optional<JsonObject> find(KindRef kind, ResourceKey key) {

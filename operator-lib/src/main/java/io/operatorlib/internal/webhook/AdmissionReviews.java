@@ -141,20 +141,25 @@ public final class AdmissionReviews {
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {
         AdmissionRequest<S> typed;
         try {
-            typed = typed(webhook.kind(), request);
+            typed = withLookups(webhook, typed(webhook.kind(), request));
         } catch (CodecException e) {
             // after the defaults the API server checks the schema, and reports all errors at once
             return phase == AdmissionPhase.DEFAULT
                     ? allowed()
-                    : response(request, Verdict.allow().deny("spec", "cannot be decoded: " + e.getMessage()));
+                    : response(
+                            request,
+                            Verdict.allow()
+                                    .deny(
+                                            "spec",
+                                            "cannot be decoded: " + e.getMessage()
+                                                    + (isDeletion(request)
+                                                            ? ". Correct the spec, and then delete the object"
+                                                            : "")));
         }
         try {
-            for (AdmissionWebhook.Lookup<S, ?> lookup : webhook.lookups()) {
-                typed = lookups.orElseThrow().addTo(typed, lookup);
-            }
             var validator = isDeletion(request) ? webhook.deletionValidator() : webhook.validator();
             return phase == AdmissionPhase.DEFAULT
-                    ? mutate(webhook, typed, subjectOf(request))
+                    ? mutate(webhook, typed, request)
                     : response(request, result(validator.orElseThrow().apply(typed)));
         } catch (AdmissionLookups.FailedException e) {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
@@ -165,6 +170,13 @@ public final class AdmissionReviews {
                     "InternalError",
                     "the webhook failed with " + e.getClass().getSimpleName() + ": see the log of the operator");
         }
+    }
+
+    private <S> AdmissionRequest<S> withLookups(AdmissionWebhook<S> webhook, AdmissionRequest<S> request) {
+        for (AdmissionWebhook.Lookup<S, ?> lookup : webhook.lookups()) {
+            request = lookups.orElseThrow().addTo(request, lookup);
+        }
+        return request;
     }
 
     private static <R> R result(@Nullable R value) {
@@ -199,23 +211,28 @@ public final class AdmissionReviews {
         return (S) codec.decode(kind.spec(), Json.object(object, "spec"), "spec");
     }
 
-    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject sent) {
+    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review) {
+        JsonObject sent = subjectOf(review);
         var patch = new JsonArray();
-        webhook.labeler().ifPresent(labeler -> {
-            JsonObject before = Json.object(sent, "metadata", "labels");
-            JsonObject after = before.deepCopy();
-            new TreeMap<>(result(labeler.apply(request))).forEach(after::addProperty);
-            if (!after.equals(before)) {
-                patch.add(set("/metadata/labels", after));
-            }
-        });
         webhook.defaulter().ifPresent(defaulter -> {
             // encoded first, because the function may change model objects of client-java in place
             JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
             JsonElement after = codec.encode(
                     result(defaulter.apply(request)), webhook.kind().spec());
             if (!Json.equal(before, after)) {
-                patch.add(set("/spec", SpecChanges.apply(Json.object(sent, "spec"), before, after)));
+                JsonElement spec = SpecChanges.apply(Json.object(sent, "spec"), before, after);
+                patch.add(set("/spec", spec));
+                sent.add("spec", spec);
+            }
+        });
+        webhook.labeler().ifPresent(labeler -> {
+            AdmissionRequest<S> defaulted =
+                    patch.isEmpty() ? request : withLookups(webhook, typed(webhook.kind(), review));
+            JsonObject before = Json.object(sent, "metadata", "labels");
+            JsonObject after = before.deepCopy();
+            new TreeMap<>(result(labeler.apply(defaulted))).forEach(after::addProperty);
+            if (!after.equals(before)) {
+                patch.add(set("/metadata/labels", after));
             }
         });
         JsonObject response = allowed();

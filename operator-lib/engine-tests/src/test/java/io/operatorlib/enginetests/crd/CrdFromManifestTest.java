@@ -99,6 +99,28 @@ class CrdFromManifestTest implements ConversionContract {
     }
 
     @Test
+    void aMisspeltKeywordIsRefusedWithItsPlace() {
+        var kind = Kind.of("example.com", "v1", "Note", Object.class, Void.class);
+        String manifest = """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: notes.example.com}
+                spec:
+                  group: example.com
+                  names: {kind: Note, plural: notes}
+                  scope: Namespaced
+                  versions:
+                  - name: v1
+                    served: true
+                    storage: true
+                    schema: {openAPIV3Schema: {type: object, properties: {text: {type: string, maxLenght: 9}}}}
+                """;
+
+        assertThatThrownBy(() -> Crd.fromManifest(manifest, kind))
+                .hasMessageContaining(".text: Kubernetes has no keyword maxLenght");
+    }
+
+    @Test
     void aFileThatPowerShellSavedFromKubectlIsTheSameCrd() throws IOException {
         String dump = "kind: Namespace\n---\n"
                 + THIRD.replace("labels:", "uid: a, resourceVersion: '7', creationTimestamp: null, labels:")

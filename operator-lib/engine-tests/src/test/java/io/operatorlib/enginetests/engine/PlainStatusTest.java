@@ -3,6 +3,7 @@ package io.operatorlib.enginetests.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -94,6 +95,20 @@ class PlainStatusTest {
         assertThat(status().toString())
                 .contains("partitions: 2", "foreign", time)
                 .doesNotContain("partitions: 1");
+    }
+
+    @Test
+    void aFailureThatIsNotRetriedStillReachesTheStatus() {
+        start(
+                OPEN,
+                true,
+                seen -> Plan.of(new TopicStatus(
+                                1,
+                                List.of(Map.of(
+                                        "type", seen.lastOutcome() instanceof Outcome.Failed ? "Failed" : "Running"))))
+                        .apply(new V1ConfigMap().metadata(seen.childMeta("INVALID"))));
+
+        assertThat(Json.text(condition(0), "type")).isEqualTo("Failed");
     }
 
     @Test

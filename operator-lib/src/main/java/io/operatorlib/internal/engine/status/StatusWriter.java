@@ -59,8 +59,8 @@ public final class StatusWriter<S, T> {
     /** A controller has a few types of conditions. More than this many are names of objects. */
     private static final int MOST_TYPES = 1_000;
 
-    /** Short, because the status still shows a failure that has ended. */
-    private static final Duration AFTER_RECOVERY = Duration.ofMillis(100);
+    /** Short, because the status still reports the former outcome. */
+    private static final Duration AFTER_NEW_OUTCOME = Duration.ofMillis(100);
 
     private static final Logger LOG = Loggers.get(StatusWriter.class);
 
@@ -138,7 +138,7 @@ public final class StatusWriter<S, T> {
             }
             Stored stored = store(attempt, from.object(), outcome, plan);
             boolean changed = adopted || stored.changed();
-            ReconcileResult next = requeueAfterRecovery(from, outcome, result);
+            ReconcileResult next = requeueForNewOutcome(from, outcome, result);
             return new Written(changed ? next.withEffect(STATUS) : next, Optional.empty(), stored.hides(outcome));
         } catch (ApiException e) {
             if (e.conflict()) {
@@ -158,11 +158,20 @@ public final class StatusWriter<S, T> {
         }
     }
 
-    /** A plain status may report the last outcome. No write of {@code Reconciled} starts the reconcile that ends that report. */
-    private ReconcileResult requeueAfterRecovery(Snapshot<S, T> from, Outcome outcome, ReconcileResult result) {
-        boolean recovered = from.seen().lastOutcome() instanceof Outcome.Failed && outcome instanceof Outcome.Done;
-        return form.isPlain() && recovered && result.end() instanceof End.Done done
-                ? result.withEnd(new End.Done(Optional.of(AFTER_RECOVERY), done.repeatAfter()))
+    /** A plain status may report the last outcome. No write of {@code Reconciled} starts the reconcile that sees a new outcome. */
+    private ReconcileResult requeueForNewOutcome(Snapshot<S, T> from, Outcome outcome, ReconcileResult result) {
+        boolean isNew = outcome instanceof Outcome.Failed failed
+                ? failed.times() == 1
+                : from.seen().lastOutcome() instanceof Outcome.Failed;
+        if (!form.isPlain() || !isNew) {
+            return result;
+        }
+        if (result.end() instanceof End.Done done) {
+            return result.withEnd(new End.Done(Optional.of(AFTER_NEW_OUTCOME), done.repeatAfter()));
+        }
+        // any other failure is retried soon
+        return result.end() instanceof End.Failed failed && failed.failure().terminal()
+                ? result.withEnd(new End.Failed(failed.failure(), Optional.of(AFTER_NEW_OUTCOME)))
                 : result;
     }
 

@@ -42,6 +42,9 @@ public record Revision(String written, String planned, String normal, boolean of
         boolean isJob = desired instanceof V1Job;
         Optional<JsonObject> other =
                 live.filter(stored -> !of(stored).equals(Optional.of(planned))).map(Codec.SHARED::encodeObject);
+        if (other.isEmpty() && !isJob) {
+            return new Revision(planned, planned, planned, true); // there is no stored order to compare with
+        }
         other.ifPresent(stored -> LiveOrder.keep(json, stored));
         String written = other.isEmpty() ? planned : Remembered.hash(spec);
         if (isJob && other.isPresent()) {

@@ -132,14 +132,14 @@ public final class WorkloadInspector {
 
     private Findings inspect(KubernetesObject model) {
         KindRef kind = BuiltInKinds.of(model.getClass());
-        JsonObject workload = Codec.SHARED.encodeObject(model);
-        WorkloadProgress counted = WorkloadProgress.of(kind.kind(), workload);
+        WorkloadProgress counted = WorkloadProgress.of(kind.kind(), model);
         if (model instanceof V1StatefulSet && !counted.equals(WorkloadProgress.NOT_BEGUN)) {
-            return inspectSet(workload, counted.complete());
+            return inspectSet(Codec.SHARED.encodeObject(model), counted.complete());
         }
         if (!counted.complete()) {
             return Findings.NONE;
         }
+        JsonObject workload = Codec.SHARED.encodeObject(model);
         return new Findings(
                 access.list(workload)
                         .map(pods -> PodChecks.findStopping(workload, pods))

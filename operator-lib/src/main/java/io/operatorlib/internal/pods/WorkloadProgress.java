@@ -1,5 +1,10 @@
 package io.operatorlib.internal.pods;
 
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.internal.json.Codec;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.pods.Findings.Issue;
@@ -77,6 +82,17 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
         return overdue && pods.state() != State.COMPLETE
                 ? new WorkloadProgress(State.FAILED, "the progress deadline has passed; " + pods.message())
                 : pods;
+    }
+
+    /** The same for a model. It is asked in each reconcile, so a Deployment's pod template and managed fields are not encoded. */
+    public static WorkloadProgress of(String kind, KubernetesObject workload) {
+        KubernetesObject counters = workload instanceof V1Deployment whole && whole.getSpec() != null
+                ? new V1Deployment()
+                        .metadata(new V1ObjectMeta().generation(workload.getMetadata().getGeneration()).deletionTimestamp(workload.getMetadata().getDeletionTimestamp()))
+                        .spec(new V1DeploymentSpec().replicas(whole.getSpec().getReplicas()))
+                        .status(whole.getStatus())
+                : workload;
+        return of(kind, Codec.SHARED.encodeObject(counters));
     }
 
     /** Tells whether the controller of a workload reports that pods of an earlier template are left. */

@@ -192,8 +192,7 @@ public final class Rollout {
             return jobRun().progress();
         }
         return live.filter(workload -> revision.isIn(workload, desired))
-                .map(workload -> WorkloadProgress.of(kind, workload)
-                        .with(findings(), autoscaled))
+                .map(workload -> WorkloadProgress.of(kind, workload).with(findings(), autoscaled))
                 .orElse(WorkloadProgress.NOT_BEGUN);
     }
 

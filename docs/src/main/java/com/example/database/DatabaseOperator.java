@@ -88,9 +88,8 @@ final class DatabaseOperator {
     static Plan<DatabaseStatus> drop(Observed<DatabaseSpec, DatabaseStatus> seen) {
         Plan<DatabaseStatus> plan = Plan.withoutStatus();
         if (seen.remembered("provisioned").isPresent()) {
-            plan = plan.applyAndWait(Rollout.of(seen, lastBackup(seen)));
+            plan = plan.applyAndWait(Rollout.of(seen, lastBackup(seen))).run(new Drop());
         }
-        plan = plan.run(new Drop());
         for (V1Secret login : seen.owned(V1Secret.class)) {
             plan = plan.delete(login);
         }

@@ -122,7 +122,7 @@ class DatabaseOperatorTest {
         assertThat(SimCluster.holds(cluster.get(SHOP).orElseThrow(), "Ready")).isFalse();
         delete(propagation);
 
-        assertThat(server.drops).containsOnly("without a backup");
+        assertThat(server.drops).isEmpty();
         assertAllIsGone();
     }
 

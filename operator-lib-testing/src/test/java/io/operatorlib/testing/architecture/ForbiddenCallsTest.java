@@ -69,6 +69,7 @@ class ForbiddenCallsTest {
             "are programs",
             type -> List.of(
                             "io.operatorlib.internal.OperatorProcess",
+                            "io.operatorlib.testing.CrdCheck",
                             "io.operatorlib.testing.SkippedTests",
                             "io.operatorlib.testing.apiproxy.ApiProxyMain",
                             "io.operatorlib.testing.cluster.LocalClusterMain",

@@ -1,11 +1,11 @@
 package io.operatorlib.internal.pods;
 
+import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1DeploymentSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.internal.json.Codec;
-import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.pods.Findings.Issue;
 import java.util.ArrayList;
@@ -88,7 +88,9 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
     public static WorkloadProgress of(String kind, KubernetesObject workload) {
         KubernetesObject counters = workload instanceof V1Deployment whole && whole.getSpec() != null
                 ? new V1Deployment()
-                        .metadata(new V1ObjectMeta().generation(workload.getMetadata().getGeneration()).deletionTimestamp(workload.getMetadata().getDeletionTimestamp()))
+                        .metadata(new V1ObjectMeta()
+                                .generation(workload.getMetadata().getGeneration())
+                                .deletionTimestamp(workload.getMetadata().getDeletionTimestamp()))
                         .spec(new V1DeploymentSpec().replicas(whole.getSpec().getReplicas()))
                         .status(whole.getStatus())
                 : workload;

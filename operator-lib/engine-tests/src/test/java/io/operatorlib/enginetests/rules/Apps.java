@@ -33,6 +33,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +91,9 @@ final class Apps implements AutoCloseable {
                     throw new ActionRejectedException("Refused", "the test asks for it");
                 }
                 calls.add(call.what());
+                if (call.what().equals("time-out")) {
+                    throw new IOException("the reply was lost");
+                }
             }));
         }
         releases.add(operator.options(options));

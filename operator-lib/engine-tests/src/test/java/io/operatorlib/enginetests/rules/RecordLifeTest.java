@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -21,6 +22,7 @@ import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
@@ -144,6 +146,49 @@ class RecordLifeTest {
         apps.declare("a", "ann");
 
         assertThat(apps.calls).hasSize(3);
+    }
+
+    @Test
+    void theRevertOfAValueWhoseActionMayHaveRunRunsTheFormerActionAgain() {
+        apps.start(seen ->
+                plan().runOnce("mode", seen.spec().text(), new Call(seen.spec().text())));
+        apps.declare("a", "first");
+        apps.declare("a", "time-out");
+        apps.calls.clear();
+
+        apps.declare("a", "first");
+
+        assertThat(apps.calls).containsExactly("first");
+    }
+
+    @Test
+    void twoControllersCannotShareTheKeyOfAnAction() {
+        Reconciler<Spec, Status> register = seen -> plan().runOnce("registered", "yes", new Call("register"));
+        apps.start(
+                Defaults.V0_3,
+                controller().reconcile("one", register),
+                controller().reconcile("two", register));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("False").contains("a key of its own");
+    }
+
+    @Test
+    void aJobGoesBeforeItsClaimAlthoughThePlanStopsBetweenTwoPruneSteps() {
+        apps.start(seen -> (seen.spec().text().equals("on")
+                        ? plan().apply(Apps.claim(seen, "data")).apply(job(seen, "seed"))
+                        : plan())
+                .prune(V1PersistentVolumeClaim.class)
+                .waitUntil(false, "the server is ready")
+                .prune());
+        apps.declare("a", "on");
+
+        apps.declare("a", "off");
+
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-data")).isFalse();
+        assertThat(apps.has(V1Job.class, "a-job")).isFalse();
+        assertThat(apps.explain("a")).doesNotContain("has succeeded");
     }
 
     private static Controller<Spec, Status> databases() {

@@ -67,6 +67,30 @@ class SecretRulesTest {
         apps.declare("a", "2");
 
         assertThat(password()).isEqualTo(first);
+        assertThat(apps.eventReasons()).contains("SecretProtected");
+    }
+
+    @Test
+    void aRotationWaitsForAnEarlierStep() {
+        apps.start(seen -> plan().apply(Apps.server(seen, "broken"))
+                .generate(login(seen).rotatedPer(seen.spec().text())));
+        apps.declare("a", "");
+        String first = password();
+
+        apps.declare("a", "1");
+
+        assertThat(password()).isEqualTo(first);
+        assertThat(apps.reconciled("a")).startsWith("False Waiting");
+    }
+
+    @Test
+    void twoRotationsOfOneSecretAreRefused() {
+        apps.start(seen -> plan().generate(login(seen).rotatedPer("1"))
+                .generate(login(seen).rotatedPer("2")));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("False").contains("two steps rotate Secret a-login");
     }
 
     @Test

@@ -125,6 +125,20 @@ class StepOrderTest {
     }
 
     @Test
+    void aClaimThatIsBeingDeletedIsNoSuccessor() {
+        apps.start(seen -> plan().apply(claim(seen, seen.spec().text())).prune(V1PersistentVolumeClaim.class));
+        apps.declare("a", "one");
+        apps.cluster.patch("/api/v1/namespaces/default/persistentvolumeclaims/a-one", """
+                {"metadata": {"finalizers": ["example.com/in-use"]}}""");
+        apps.declare("a", "two");
+
+        apps.declare("a", "one");
+
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-two")).isTrue();
+        assertThat(apps.reconciled("a")).startsWith("False Waiting").contains("still being deleted");
+    }
+
+    @Test
     void aPlanThatWaitsIsNotRetried() {
         apps.start(seen -> plan().run(new Call("before")).waitUntil(false, "the queue is empty"));
         apps.declare("a", "");

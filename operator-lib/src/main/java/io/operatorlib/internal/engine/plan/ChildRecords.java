@@ -84,6 +84,11 @@ final class ChildRecords {
         return verdict == Siblings.Verdict.PRUNE;
     }
 
+    /** Reserves the key of a recorded action for this controller. Returns false if another controller of the resource uses it. */
+    boolean claimKey(String key, Snapshot<?, ?> from) {
+        return siblings.claimKey(objects.writer().applier(), from.key(), key);
+    }
+
     /** Forgets all records of a child, and tells whether it had one. */
     boolean forget(ReconcileAttempt attempt, ObjectRef child, Snapshot<?, ?> from) {
         var keys = new ArrayList<>(List.of(keyOf(child, from)));

@@ -150,6 +150,11 @@ public final class PlanRun<S, T> {
         group.dropResults();
     }
 
+    /** Tells whether any step of the plan prunes a kind. */
+    boolean prunes(KindRef kind) {
+        return pruned.contains(kind);
+    }
+
     public void prune(String name, Step.Prune step, PruneRule rule) {
         begin(name);
         if (pruner().prune(attempt, step, tree.steps(), from, rule)) {

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.Defaults;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.secrets.SecretRotation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,14 @@ record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
         }
         var keys = new HashSet<String>();
         for (Node.Action action : tree.findAll(Node.Action.class)) {
-            action.record().filter(value -> !keys.add(value.key())).ifPresent(value -> {
-                throw new IllegalArgumentException(
-                        "two runOnce steps have the key " + value.key() + ": give each action a key of its own");
-            });
+            action.record()
+                    .filter(value -> !keys.add(value.key()) || !run.records().claimKey(value.key(), run.from()))
+                    .ifPresent(value -> {
+                        throw new IllegalArgumentException("two runOnce steps have the key " + value.key()
+                                + ": give each action a key of its own, also in different controllers");
+                    });
         }
-        run.runner().secrets().checkNoneIsDeleted(tree.steps(), run.from());
+        SecretRotation.checkPlan(tree.steps(), run.from().meta());
     }
 
     @Override

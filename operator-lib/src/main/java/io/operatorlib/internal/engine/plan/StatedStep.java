@@ -4,7 +4,9 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.extended.controller.reconciler.Result;
 import io.operatorlib.DeletionPropagation;
+import io.operatorlib.ObjectKind;
 import io.operatorlib.Step;
+import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.objects.StepTargets;
@@ -23,13 +25,17 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
     @Override
     public boolean passesWaitingStep() {
         if (node instanceof Node.Write write) {
-            return write.adds();
+            return write.adds()
+                    && !(write.step() instanceof Step.Generate generate
+                            && run.runner().secrets().isRotationDue(run.attempt(), generate.secret(), run.from()));
         }
         if (node instanceof Node.Value value) {
             return run.isStored(value.step());
         }
         if (node instanceof Node.Action action) {
-            return action.record().filter(run::isStored).isPresent();
+            return action.record()
+                    .filter(value -> new ActionRecord(run, value).isDone())
+                    .isPresent();
         }
         boolean replaces =
                 node instanceof Node.Replacement || node.nodes().stream().anyMatch(Node.Replacement.class::isInstance);
@@ -68,11 +74,13 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         run.write(name, step, run.from());
         if (step instanceof Step.Generate) {
             run.records().track(run.attempt(), locate(object.orElseThrow()), run.from());
-        } else if (ChildRecords.NAMESPACES.equals(kind)
-                && findLive(locate(object.orElseThrow())).filter(Json::deleting).isPresent()) {
-            // nothing can be created in such a namespace, and the Jobs and Secrets in it must not count
+        } else if (kind != null
+                && step instanceof Step.Apply
+                && Pruner.losesData(kind)
+                && isBeingDeleted(locate(object.orElseThrow()))) {
+            // its data is about to go, so nothing may be written into it, and its predecessor must not be pruned
             run.pollIfStopped();
-            return Result.waiting("the former namespace is still being deleted", Hold.ALL);
+            return Result.waiting("the former " + kind.kind() + " is still being deleted", Hold.ALL);
         }
         return Result.DONE;
     }
@@ -101,6 +109,14 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         return poll(
                 findLive(target).map(job -> WorkloadProgress.of("Job", job)).orElse(WorkloadProgress.NOT_BEGUN),
                 Hold.CHANGES);
+    }
+
+    /** Tells whether a child is being deleted. Only the caches are asked, because only a child that is watched gets pruned. */
+    private boolean isBeingDeleted(ObjectRef target) {
+        return run.objects().caches().holding(target.kind()).stream()
+                .flatMap(cache -> cache.get(target.key()).stream())
+                .anyMatch(child -> child.deleting()
+                        && child.owners().contains(run.from().meta().uid()));
     }
 
     private Optional<JsonObject> findLive(ObjectRef target) {
@@ -154,16 +170,23 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
             run.perform(name, action, run.findNewValues());
             return;
         }
-        Step.Remember record = action.record().get();
-        if (!run.isStored(record)) {
+        var record = new ActionRecord(run, action.record().get());
+        if (!record.isDone()) {
             checkObservation("the action does not run");
-            run.perform(name, action, List.of(record));
-            run.write(run.objects().targets().describe(record), record, run.from());
+            record.begin();
+            run.perform(name, action, List.of(record.value()));
+            record.complete();
         }
     }
 
     private Result prune(String name, Step.Prune step) {
         try {
+            ObjectKind<?> kind = step.kind();
+            // if the plan stopped after this step, the success of a Job would outlive the data that the Job has written
+            if (kind != null && Pruner.losesData(KindRef.of(kind)) && run.prunes(ChildRecords.JOBS)) {
+                var jobs = new Step.Prune(UntypedKind.of(ChildRecords.JOBS.apiVersion(), ChildRecords.JOBS.kind()));
+                run.prune(name, jobs, new StatedPruning(run, jobs));
+            }
             run.prune(name, step, new StatedPruning(run, step));
             return Result.DONE;
         } catch (StepRefusedException e) {

@@ -102,17 +102,17 @@ final class TreeWalk<S, T> {
 
     private void runStep(Node node, StepRule rule) throws InterruptedException {
         String name = run.describe(node);
-        if (hold == Hold.CHANGES && !rule.passesWaitingStep()) {
-            rule.noteSkipped(name);
-            awaited.ifPresent(log::addStop);
-            hold = Hold.ALL;
-        }
-        if (hold == Hold.ALL) {
-            log.add(name, StepState.SKIPPED, "");
-            return;
-        }
         try {
-            end(name, rule.carryOut(name));
+            if (hold == Hold.CHANGES && !rule.passesWaitingStep()) {
+                rule.noteSkipped(name);
+                awaited.ifPresent(log::addStop);
+                hold = Hold.ALL;
+            }
+            if (hold == Hold.ALL) {
+                log.add(name, StepState.SKIPPED, "");
+            } else {
+                end(name, rule.carryOut(name));
+            }
         } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
             throw e;
         } catch (Exception e) {

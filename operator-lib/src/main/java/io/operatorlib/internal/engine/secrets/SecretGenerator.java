@@ -34,7 +34,6 @@ import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,20 +94,14 @@ public final class SecretGenerator<S, T> {
         return new Generation(attempt, secret, plan, from).run();
     }
 
-    /** Refuses a plan that deletes a Secret and then generates it, because each retry of that plan would change the values again. */
-    public void checkNoneIsDeleted(List<Step> plan, Snapshot<?, ?> from) {
-        var deleted = new HashSet<ResourceKey>();
-        for (Step step : plan) {
-            if (step instanceof Step.Delete || step instanceof Step.DeleteWithPropagation) {
-                StepTargets.observed(step)
-                        .filter(target -> target.type() == V1Secret.class)
-                        .ifPresent(target -> deleted.add(target.key()));
-            } else if (step instanceof Step.Generate generate
-                    && deleted.contains(StepTargets.key(generate.secret().template(), SECRETS, from.meta()))) {
-                throw new IllegalArgumentException("the plan deletes and generates " + generate.secret()
-                        + ": to rotate it, use GeneratedSecret.rotatedPer");
-            }
-        }
+    /** Tells whether a step would draw new values for an existing Secret. */
+    public boolean isRotationDue(ReconcileAttempt attempt, GeneratedSecret secret, Snapshot<?, ?> from) {
+        return secret.rotationRequest().isPresent()
+                && !from.meta().deleting()
+                && find(attempt, objects.desired(secret.template(), from).target())
+                        .filter(live ->
+                                SecretRotation.isDue(live, secret, from.meta().uid()))
+                        .isPresent();
     }
 
     /** Checks the volumes of a workload that precedes its {@code generate} step, or was not in the plan of that step. */
@@ -470,6 +463,11 @@ public final class SecretGenerator<S, T> {
                 attempt.warn(
                         StepRefusedException.SECRET_PROTECTED,
                         target + " is not rotated, because a user has supplied it: change its values by hand");
+            } else if (SecretRotation.isPassedOver(live, secret, uid)) {
+                attempt.warn(
+                        StepRefusedException.SECRET_PROTECTED,
+                        target
+                                + " keeps the values of an earlier resource, which its data may need. To rotate them, change the request once more");
             }
             draw(goal);
             boolean onlyRecord = goal.equals(live);

@@ -2,9 +2,17 @@ package io.operatorlib.internal.engine.secrets;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Meta;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.Step;
+import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.Remembered;
+import java.util.HashSet;
+import java.util.List;
 
 /**
  * The record of {@link GeneratedSecret#rotatedPer}: an annotation of the Secret with the UID of the resource and the hash of its last
@@ -12,10 +20,43 @@ import io.operatorlib.internal.kube.Remembered;
  *
  * <p><b>Guarantees.</b> A resource that is restored or created again keeps the values that it finds, because its UID is another one.
  */
-final class SecretRotation {
+public final class SecretRotation {
     private static final String ROTATED_FOR = "operatorlib.io/rotated-for";
 
     private SecretRotation() {}
+
+    /** Throws {@link IllegalArgumentException} for a plan that would change the values of a Secret again and again. */
+    public static void checkPlan(List<Step> plan, Meta resource) {
+        var deleted = new HashSet<ResourceKey>();
+        var rotated = new HashSet<ResourceKey>();
+        for (Step step : plan) {
+            if (step instanceof Step.Delete || step instanceof Step.DeleteWithPropagation) {
+                StepTargets.observed(step)
+                        .filter(target -> target.type() == V1Secret.class)
+                        .ifPresent(target -> deleted.add(target.key()));
+            } else if (step instanceof Step.Generate generate) {
+                GeneratedSecret secret = generate.secret();
+                ResourceKey key = StepTargets.key(secret.template(), BuiltInKinds.of(V1Secret.class), resource);
+                if (deleted.contains(key)) {
+                    throw new IllegalArgumentException("the plan deletes and generates " + secret
+                            + ": to rotate it, use GeneratedSecret.rotatedPer");
+                }
+                if (secret.rotationRequest().isPresent() && !rotated.add(key)) {
+                    throw new IllegalArgumentException(
+                            "two steps rotate " + secret + ": generate all its keys in one step, or use two Secrets");
+                }
+            }
+        }
+    }
+
+    /** Tells whether a resource finds the values that an earlier resource has got for another request. */
+    static boolean isPassedOver(JsonObject live, GeneratedSecret secret, String uid) {
+        String request = secret.rotationRequest().orElse("");
+        return !request.isEmpty()
+                && !read(live).isEmpty()
+                && !read(live).startsWith(uid + "/")
+                && !read(live).endsWith(format(request, ""));
+    }
 
     /** Tells whether the resource has changed its request since the values were drawn. */
     static boolean isDue(JsonObject live, GeneratedSecret secret, String uid) {

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.write;
 import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ import java.util.function.Predicate;
 public final class Siblings {
     private final Map<String, Controller<?, ?>> controllers = new LinkedHashMap<>();
     private final Map<ResourceKey, Map<String, View>> views = new HashMap<>();
+
+    /** The controller that uses each key of a recorded action. */
+    private final Map<ResourceKey, Map<String, String>> keys = new HashMap<>();
 
     /** Whether a controller may prune a child. */
     public enum Verdict {
@@ -136,7 +140,16 @@ public final class Siblings {
                 .toList();
     }
 
+    /** Reserves the key of a recorded action for a controller. Returns false if another one has used it for this resource. */
+    public synchronized boolean claimKey(String applier, ResourceKey resource, String key) {
+        return isAlone()
+                || keys.computeIfAbsent(resource, any -> new HashMap<>())
+                        .computeIfAbsent(key, any -> applier)
+                        .equals(applier);
+    }
+
     public synchronized void forget(String applier, ResourceKey resource) {
+        keys.remove(resource);
         Map<String, View> all = views.get(resource);
         if (all != null && all.remove(applier) != null && all.isEmpty()) {
             views.remove(resource);

@@ -1,0 +1,49 @@
+package io.operatorlib.internal.engine.plan;
+
+import com.google.gson.JsonPrimitive;
+import io.operatorlib.Step;
+import io.operatorlib.internal.kube.Remembered;
+import java.util.Optional;
+
+/**
+ * The record of {@link io.operatorlib.Plan#runOnce}: the value for which the action has last succeeded.
+ *
+ * <p><b>Guarantees.</b> An action that fails may still have had its effect. So before the action for another value begins, a second
+ * remembered value notes the hash of that value. If the user then goes back to the recorded value, its action runs again.
+ */
+record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
+
+    boolean isDone() {
+        return run.isStored(value) && read(begunKey()).map(hash()::equals).orElse(true);
+    }
+
+    void begin() throws Exception {
+        if (read(value.key()).isPresent() && !run.isStored(value)) {
+            store(run, new Step.Remember(begunKey(), hash()));
+        }
+    }
+
+    void complete() throws Exception {
+        store(run, value);
+        if (read(begunKey()).isPresent()) {
+            store(run, new Step.Remember(begunKey(), null));
+        }
+    }
+
+    private static <S, T> void store(PlanRun<S, T> run, Step.Remember step) throws Exception {
+        run.write(run.objects().targets().describe(step), step, run.from());
+    }
+
+    private Optional<String> read(String key) {
+        return run.objects().remembered(run.attempt(), key, run.from());
+    }
+
+    /** It has a form that all releases hide from the reconciler. */
+    private String begunKey() {
+        return Remembered.hashed("child.begun", value.key());
+    }
+
+    private String hash() {
+        return Remembered.hash(new JsonPrimitive(String.valueOf(value.value())));
+    }
+}

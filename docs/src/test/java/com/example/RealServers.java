@@ -2,10 +2,9 @@ package com.example;
 
 import io.operatorlib.internal.kube.ApiException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import testsupport.FreePorts;
 
 /** What the tests of the examples need around a real kube-apiserver. */
 public final class RealServers {
@@ -16,9 +15,7 @@ public final class RealServers {
 
     /** The URL for a webhook on a free port of the loopback address. */
     public static String findWebhookUrl() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "https://127.0.0.1:" + socket.getLocalPort();
-        }
+        return "https://127.0.0.1:" + FreePorts.pick();
     }
 
     /** Repeats a check until it passes. The API server refuses requests until it has loaded a new CRD or webhook. */

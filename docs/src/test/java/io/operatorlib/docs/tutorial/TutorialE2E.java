@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +21,7 @@ import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.FreePorts;
 
 /**
  * Runs all commands of the tutorials, as a user who is not root, in a folder with a space.
@@ -121,9 +120,7 @@ class TutorialE2E {
     }
 
     private static String freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return String.valueOf(socket.getLocalPort());
-        }
+        return String.valueOf(FreePorts.pick());
     }
 
     /** Keeps the commands and their output in {@code target/tutorial}. */

@@ -15,8 +15,6 @@ import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +35,7 @@ import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Releases;
 import testsupport.Servers;
+import testsupport.FreePorts;
 
 /**
  * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its
@@ -72,9 +71,7 @@ class ExamplesUpgradeIT {
         client.create(KindRef.assumed("v1", "Namespace"), "", Json.parse("{\"metadata\":{\"name\":\"shop\"}}"), "user");
         String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
         start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            webhook = "https://127.0.0.1:" + socket.getLocalPort();
-        }
+        webhook = "https://127.0.0.1:" + FreePorts.pick();
     }
 
     @AfterEach

@@ -24,12 +24,12 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import testsupport.FreePorts;
 
 /**
  * The migration from the CRDs of the CoreOS operator, with all sample manifests stored, to those of this operator. It runs on any
@@ -53,18 +53,12 @@ final class CoreOsManifestsContract {
     CoreOsManifestsContract(KubeApi api) throws IOException {
         this.api = api;
         this.client = new KubeClient(api);
-        var url = ConversionServer.at("https://127.0.0.1:" + freePort(), "old-manifests")
+        var url = ConversionServer.at("https://127.0.0.1:" + FreePorts.pick(), "old-manifests")
                 .namespace("default");
         for (var conversion : CustomResources.WEBHOOK.conversions()) {
             url = url.converting(conversion);
         }
         this.webhook = url;
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static KindRef at(Crd crd, String version) {

@@ -14,8 +14,6 @@ import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.quickstart.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -34,6 +32,7 @@ import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.FreePorts;
 
 /**
  * A process of a real Prometheus with the shipped configuration and rules. Debian builds it without the discovery of pods, so
@@ -58,7 +57,7 @@ final class Prometheus implements AutoCloseable {
             job.add("static_configs", new Gson().toJsonTree(discover(cluster, job)));
             job.remove("kubernetes_sd_configs");
         }
-        int port = freePort();
+        int port = FreePorts.pick();
         address = "127.0.0.1:" + port;
         process = Command.of(Programs.prometheus())
                 .with("--config.file=" + Files.writeString(folder.resolve("prometheus.json"), config.toString()))
@@ -95,12 +94,6 @@ final class Prometheus implements AutoCloseable {
             }
         });
         return targets;
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** The labels of the results of a query that are numbers. */

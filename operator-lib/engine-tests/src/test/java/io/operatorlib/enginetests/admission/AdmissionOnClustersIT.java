@@ -38,7 +38,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +52,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.yaml.snakeyaml.Yaml;
 import testsupport.Programs;
+import testsupport.FreePorts;
 
 /** Two replicas with admission webhooks, over TLS, with no other permissions than those that the operator prints. */
 @Timeout(600)
@@ -277,9 +277,7 @@ class AdmissionOnClustersIT {
     }
 
     private static InetSocketAddress freeAddress() throws IOException {
-        try (var socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return new InetSocketAddress(LOOPBACK, socket.getLocalPort());
-        }
+        return new InetSocketAddress(LOOPBACK, FreePorts.pick());
     }
 
     /** Makes the replicas replace their authority, and sends requests until each serves a certificate of the new one. */

@@ -17,8 +17,6 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.FreePorts;
 
 /** The retirement of a version on a real kube-apiserver, with kubectl, Helm and the garbage collector. */
 class RetiredVersionIT {
@@ -50,9 +49,7 @@ class RetiredVersionIT {
         server = new KubeApiServerProcess(Programs.kubernetes());
         Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
         client = new KubeClient(server.api());
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            retirement = new Retirement(client, "https://127.0.0.1:" + socket.getLocalPort());
-        }
+        retirement = new Retirement(client, "https://127.0.0.1:" + FreePorts.pick());
         upgrade(retirement.first());
         retirement.apply(V1, "gitops", "size: 1");
         await(() -> assertThat(retirement.children()).hasSize(3));

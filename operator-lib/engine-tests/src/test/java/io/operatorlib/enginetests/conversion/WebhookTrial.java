@@ -22,13 +22,13 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import testsupport.FreePorts;
 
 /** A story of an operator's webhook outside of the cluster, told on any API server. */
 final class WebhookTrial {
@@ -55,7 +55,7 @@ final class WebhookTrial {
     WebhookTrial(KubeApi api) throws IOException {
         this.api = api;
         this.client = new KubeClient(api);
-        this.settings = settings(freePort());
+        this.settings = settings(FreePorts.pick());
     }
 
     private static ConversionServer settings(int port) {
@@ -63,12 +63,6 @@ final class WebhookTrial {
                 .namespace("default")
                 .converting(Websites.CONVERSION)
                 .validity(Duration.ofDays(730), Duration.ofDays(700));
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** A clock that can be put back. */
@@ -154,14 +148,14 @@ final class WebhookTrial {
         String declared = ConversionWebhookManager.declared(settings, crd).json();
         client.apply(CRDS, CRD, Json.parse(declared), "trial", true);
         try (var work = ConversionWebhookManager.start(
-                settings(freePort()), api, clock, List.of(crd), InetAddress.getLoopbackAddress(), QUICK)) {
+                settings(FreePorts.pick()), api, clock, List.of(crd), InetAddress.getLoopbackAddress(), QUICK)) {
             await("readiness with a strict spoke", System.nanoTime(), work::ready);
         }
     }
 
     private void incompleteObjectsAreConverted() throws Exception {
         Crd crd = ApplyAcrossVersions.CRD;
-        var server = ConversionServer.at("https://127.0.0.1:" + freePort(), "portals-webhook")
+        var server = ConversionServer.at("https://127.0.0.1:" + FreePorts.pick(), "portals-webhook")
                 .namespace("default")
                 .converting(ApplyAcrossVersions.CONVERSION);
         try (var work = ConversionWebhookManager.start(
@@ -286,7 +280,7 @@ final class WebhookTrial {
 
     private void twoReplicasShareTheirCertificates() throws Exception {
         client.delete(SECRETS, SECRET, DeleteOptions.DEFAULT);
-        var other = settings(freePort());
+        var other = settings(FreePorts.pick());
         long begin = System.nanoTime();
         try (ConversionWebhookManager one = work();
                 ConversionWebhookManager two = ConversionWebhookManager.start(

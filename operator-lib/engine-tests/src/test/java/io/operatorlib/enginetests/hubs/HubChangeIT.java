@@ -11,8 +11,6 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.FreePorts;
 
 @Execution(ExecutionMode.CONCURRENT)
 class HubChangeIT extends HubChangeCases {
@@ -33,9 +32,7 @@ class HubChangeIT extends HubChangeCases {
 
     HubChangeIT() throws IOException {
         super("case" + GROUPS.incrementAndGet() + ".example.com");
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        port = FreePorts.pick();
     }
 
     @BeforeAll

@@ -6,8 +6,6 @@ import io.operatorlib.enginetests.releases.Sequence.Trait;
 import io.operatorlib.enginetests.releases.Sequence.Verb;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +17,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Programs;
+import testsupport.FreePorts;
 
 /** Generated sequences of releases on a real kube-apiserver. Each has its own namespace and API group. */
 class GeneratedReleasesIT {
@@ -75,9 +74,7 @@ class GeneratedReleasesIT {
     private static Set<Integer> findFreePorts(int count) throws IOException {
         var ports = new HashSet<Integer>();
         while (ports.size() < count) {
-            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                ports.add(socket.getLocalPort());
-            }
+            ports.add(FreePorts.pick());
         }
         return ports;
     }

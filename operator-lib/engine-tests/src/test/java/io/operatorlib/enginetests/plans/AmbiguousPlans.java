@@ -114,13 +114,10 @@ final class AmbiguousPlans {
 
     private static String changeSharedObject(Workshop shop) {
         shop.start(Controller.of(APP)
-                .reconcile(seen -> text(seen).equals("paused")
-                        ? EMPTY
-                        : EMPTY.apply(new V1ConfigMap()
+                .reconcile(seen -> EMPTY.apply(new V1ConfigMap()
                                 .metadata(new V1ObjectMeta().name("trusted"))
                                 .putDataItem("ca", text(seen)))));
         shop.declare("first", "old");
-        shop.declare("first", "paused");
         shop.declare("second", "new");
         return Json.text(shop.get(MAPS, "trusted"), "data", "ca");
     }

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Command;
+import testsupport.FreePorts;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
-import testsupport.FreePorts;
 
 /**
  * Runs all commands of the tutorials, as a user who is not root, in a folder with a space.

@@ -32,10 +32,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
+import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Releases;
 import testsupport.Servers;
-import testsupport.FreePorts;
 
 /**
  * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its

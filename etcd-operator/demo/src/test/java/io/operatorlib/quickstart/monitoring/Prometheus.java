@@ -30,9 +30,9 @@ import java.util.TreeMap;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
+import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Servers;
-import testsupport.FreePorts;
 
 /**
  * A process of a real Prometheus with the shipped configuration and rules. Debian builds it without the discovery of pods, so

@@ -51,8 +51,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.yaml.snakeyaml.Yaml;
-import testsupport.Programs;
 import testsupport.FreePorts;
+import testsupport.Programs;
 
 /** Two replicas with admission webhooks, over TLS, with no other permissions than those that the operator prints. */
 @Timeout(600)

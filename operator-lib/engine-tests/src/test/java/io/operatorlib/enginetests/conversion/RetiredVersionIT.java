@@ -27,9 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Command;
+import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Servers;
-import testsupport.FreePorts;
 
 /** The retirement of a version on a real kube-apiserver, with kubectl, Helm and the garbage collector. */
 class RetiredVersionIT {

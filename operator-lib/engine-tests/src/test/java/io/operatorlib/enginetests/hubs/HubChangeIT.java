@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import testsupport.Programs;
 import testsupport.FreePorts;
+import testsupport.Programs;
 
 @Execution(ExecutionMode.CONCURRENT)
 class HubChangeIT extends HubChangeCases {

@@ -115,8 +115,8 @@ final class AmbiguousPlans {
     private static String changeSharedObject(Workshop shop) {
         shop.start(Controller.of(APP)
                 .reconcile(seen -> EMPTY.apply(new V1ConfigMap()
-                                .metadata(new V1ObjectMeta().name("trusted"))
-                                .putDataItem("ca", text(seen)))));
+                        .metadata(new V1ObjectMeta().name("trusted"))
+                        .putDataItem("ca", text(seen)))));
         shop.declare("first", "old");
         shop.declare("second", "new");
         return Json.text(shop.get(MAPS, "trusted"), "data", "ca");

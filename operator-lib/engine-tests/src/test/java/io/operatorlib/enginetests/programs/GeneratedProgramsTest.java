@@ -10,6 +10,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.SimulationFailure;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -38,9 +39,14 @@ class GeneratedProgramsTest {
         var byRule = new TreeMap<String, String>();
         for (long seed : Program.seeds(count)) {
             Program program = generator.apply(seed);
-            Trial.simulate(program)
-                    .ifPresent(found -> byRule.computeIfAbsent(
-                            found.rule, any -> Trial.explain(seed, program, found) + REPLAY + seed));
+            try {
+                Trial.simulate(program)
+                        .ifPresent(found -> byRule.computeIfAbsent(
+                                found.rule, any -> Trial.explain(seed, program, found) + REPLAY + seed));
+            } catch (SimulationFailure e) {
+                byRule.putIfAbsent(
+                        "the simulation ends", "seed " + seed + ": " + e.getMessage() + "\n" + program + REPLAY + seed);
+            }
         }
         assertThat(byRule)
                 .withFailMessage(() -> String.join("\n\n", byRule.values()))
@@ -65,6 +71,17 @@ class GeneratedProgramsTest {
                         .containsExactlyElementsOf(plain);
             }
         }
+    }
+
+    @LargeOnly
+    @Test
+    void aRefusedChildThatNoWatchShowsIsNotTrackedAndForgottenWithoutEnd() {
+        var program = Program.of(Trait.V0_3, Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
+                .part(Feature.REMOTE, Option.REFUSABLE)
+                .part(Feature.MAP, Option.SECOND_CONTROLLER)
+                .then(Move.REFUSE, Move.DELETE, Move.CREATE);
+
+        assertThat(Trial.simulate(program)).isEmpty();
     }
 
     @LargeOnly

@@ -16,8 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import testsupport.Programs;
 import testsupport.FreePorts;
+import testsupport.Programs;
 
 /** Generated sequences of releases on a real kube-apiserver. Each has its own namespace and API group. */
 class GeneratedReleasesIT {

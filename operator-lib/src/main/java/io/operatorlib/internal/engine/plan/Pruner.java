@@ -343,10 +343,11 @@ public final class Pruner {
                     && isOurs(target, live);
         }
 
-        /** Deletes a child if it is this controller's, and tells whether it is gone. */
+        /** Deletes a child if it is this controller's, and tells whether it is gone for good. */
         boolean remove(ObjectRef target, Optional<JsonObject> live) {
             if (live.isEmpty()) {
-                return true;
+                // another controller whose apply is refused would track the child again at once, and so on without end
+                return !siblings.isWanted(from.key(), target);
             }
             if (!mayRemove(target, live.get()) || !rule.admit(target, live.get())) {
                 return false;

@@ -18,7 +18,7 @@ import io.operatorlib.internal.pods.WorkloadProgress;
 import java.util.List;
 import java.util.Optional;
 
-/** The rule for one step as its author has stated it. The rule depends on the step alone, and never on its neighbours. */
+/** The rule for one step as its author has stated it. No purpose is inferred from the steps around it. */
 record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
 
     /** A step passes if it only adds objects, or has nothing to do. Pruning finds that out for itself. */

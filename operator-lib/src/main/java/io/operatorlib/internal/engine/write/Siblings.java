@@ -131,6 +131,12 @@ public final class Siblings {
         return Verdict.PRUNE;
     }
 
+    /** Tells whether the last plan of any controller builds or keeps an object. */
+    public synchronized boolean isWanted(ResourceKey resource, ObjectRef child) {
+        return views.getOrDefault(resource, Map.of()).values().stream()
+                .anyMatch(view -> view.wanted().contains(child));
+    }
+
     /** The field managers of the controllers that have planned for a resource, and have never named this object. */
     synchronized List<String> strangersTo(Meta resource, ObjectRef child) {
         return views.getOrDefault(resource.key(), Map.of()).entrySet().stream()

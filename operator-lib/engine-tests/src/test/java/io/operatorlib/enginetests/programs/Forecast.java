@@ -101,6 +101,9 @@ final class Forecast {
                 case CREATED ->
                     model.isMissing(name, part)
                             && site.find(name, "configmaps").findAny().isPresent();
+                case ROTATED ->
+                    model.isMissing(name, part)
+                            && site.find(name, "secrets").findAny().isPresent();
                 default -> false;
             };
             if (cannotBeTakenBack) {

@@ -22,7 +22,7 @@ import testsupport.Programs;
 
 /**
  * Runs the kubectl and curl commands of the troubleshooting page for any operator. The etcd operator stands in for the
- * page's site operator, and a free local port for 8080.
+ * page's site and wiki operators, and a free local port for 8080.
  */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -33,7 +33,14 @@ class DiagnosticsPageE2E {
 
     /** A part of each command's output, in the order of the page, without the port-forwards. */
     private static final List<String> OUTPUTS = List.of(
-            "\"reason\":\"Reconciled\"", "ok\n", "holderIdentity: etcd-operator-", "last reconciled", "manager: ");
+            "\"reason\":\"Reconciled\"",
+            "REASON",
+            "kind: EtcdCluster",
+            "hello annotated",
+            "ok\n",
+            "holderIdentity: etcd-operator-",
+            "last reconciled",
+            "manager: ");
 
     private final SharedCluster shared;
     private final List<ChildProcess> forwards = new ArrayList<>();
@@ -50,6 +57,7 @@ class DiagnosticsPageE2E {
         var commands = COMMAND.matcher(Files.readString(BuildOutput.file("docs/operations/troubleshooting.md"))
                 .replace("site-operator", "etcd-operator")
                 .replace("site hello", "-n diagnostics etcdcluster hello")
+                .replace("wiki docs", "-n diagnostics etcdcluster hello")
                 .replace("sites/default", "etcdclusters/diagnostics"));
         var outputs = OUTPUTS.iterator();
         String port = "not-forwarded";

@@ -112,6 +112,12 @@ class OperatorUpgradeE2E {
             kubectl wait etcdcluster/protected --for=jsonpath={.metadata.finalizers} --timeout=3m
             """;
 
+    /** The admission policy refuses the deletion until the protection is lifted. */
+    private static final String DELETE_PROTECTED_CLUSTER = """
+            kubectl patch etcdcluster protected --type=merge -p '{"spec":{"deletionProtection":false}}'
+            kubectl delete etcdcluster protected --timeout=3m
+            """;
+
     static List<Arguments> upgrades() {
         return List.of(
                 Arguments.of("kubectl", Releases.last()),
@@ -203,7 +209,7 @@ class OperatorUpgradeE2E {
                         + "kubectl patch etcdcluster db --subresource=status --type=merge -p '{\"status\":{\"ready\":0}}'");
         awaitReconciled(cluster);
         assertThat(describeClusters(cluster)).as("after %s", command).isEqualTo(before);
-        cluster.run(to, "kubectl delete etcdcluster protected --timeout=3m");
+        cluster.run(to, DELETE_PROTECTED_CLUSTER);
     }
 
     private static void awaitSpare(ClusterOfReleases cluster, boolean exists) {

@@ -174,14 +174,15 @@ final class Demo {
         teller.chapter("The primary's machine stands still: kill -STOP all processes of " + primary);
         admin.patch(NAME, "{\"primary\":null}");
         long begin = System.nanoTime();
-        PostgresAdmin.signal("STOP", primary);
+        var processes = admin.processes(primary);
+        processes.signal("STOP");
         teller.step(
                 "another one takes writes",
                 PATIENCE,
                 this::summary,
                 () -> writer.firstBy(primary, begin).isPresent());
         long next = writer.firstBy(primary, begin).orElseThrow();
-        PostgresAdmin.signal("CONT", primary);
+        processes.signal("CONT");
         teller.note(primary + " goes on, its Lease long over");
         step("it follows", 3);
         long late = writer.acknowledged().stream()
@@ -235,9 +236,9 @@ final class Demo {
         teller.step(what, PATIENCE, this::summary, () -> admin.healthy(NAME, instances));
     }
 
-    /** PostgreSQL's first process of an instance on this machine: it is the only one whose parent is no PostgreSQL. */
-    static ProcessHandle postmaster(String instance) {
-        return PostgresAdmin.postmaster(instance)
+    private ProcessHandle postmaster(String instance) {
+        return admin.processes(instance)
+                .postmaster()
                 .orElseThrow(() -> new IllegalStateException("no PostgreSQL of " + instance + " runs here"));
     }
 }

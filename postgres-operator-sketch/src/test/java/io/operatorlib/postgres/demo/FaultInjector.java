@@ -53,8 +53,8 @@ final class FaultInjector {
         BooleanSupplier over = () -> victim.equals(primary) && replaced.since(victim, begin);
         teller.note(fault.of(victim) + "; the primary is " + primary);
         switch (fault) {
-            case SERVER_KILLED -> PostgresAdmin.postmaster(victim).ifPresent(ProcessHandle::destroyForcibly);
-            case ALL_KILLED -> PostgresAdmin.signal("KILL", victim);
+            case SERVER_KILLED -> admin.processes(victim).postmaster().ifPresent(ProcessHandle::destroyForcibly);
+            case ALL_KILLED -> admin.processes(victim).signal("KILL");
             case FROZEN -> freeze(victim, over);
             case CUT_FROM_API -> cutFromApi(victim, over);
             case CUT_FROM_OPERATOR -> {
@@ -69,7 +69,7 @@ final class FaultInjector {
                 others(victim).forEach(other -> network.cut(party(victim), party(other)));
                 pause(A_WHILE, () -> false);
                 switch (random.nextInt(3)) {
-                    case 0 -> PostgresAdmin.signal("KILL", victim);
+                    case 0 -> admin.processes(victim).signal("KILL");
                     case 1 -> admin.lose(victim);
                     default -> freeze(victim, over);
                 }
@@ -78,7 +78,7 @@ final class FaultInjector {
             case SLOW -> {
                 others(victim).forEach(other -> network.set(party(victim), party(other), SLOW));
                 pause(A_WHILE, () -> false);
-                PostgresAdmin.postmaster(victim).ifPresent(ProcessHandle::destroyForcibly);
+                admin.processes(victim).postmaster().ifPresent(ProcessHandle::destroyForcibly);
                 pause(A_WHILE, () -> false);
             }
             case DATA_LOST -> admin.lose(victim);
@@ -99,14 +99,15 @@ final class FaultInjector {
     }
 
     // region freeze
-    /** It goes on when another one is at work. */
-    private static void freeze(String victim, BooleanSupplier over) throws Exception {
-        PostgresAdmin.signal("STOP", victim);
+    /** Stops all processes of an instance, and lets them continue when another instance takes writes. */
+    private void freeze(String victim, BooleanSupplier over) throws Exception {
+        var processes = admin.processes(victim);
+        processes.signal("STOP");
         try {
             pause(PAST_THE_LEASE, () -> false);
             pause(LONG.minus(PAST_THE_LEASE), over);
         } finally {
-            PostgresAdmin.signal("CONT", victim);
+            processes.signal("CONT");
         }
     }
     // endregion

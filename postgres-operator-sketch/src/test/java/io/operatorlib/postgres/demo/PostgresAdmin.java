@@ -20,10 +20,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.story.Manifests;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -32,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import testsupport.Command;
 
 /** What the demo's people can do and see: an administrator at a Kubernetes API, and a shell on the machine. */
 final class PostgresAdmin {
@@ -206,28 +202,10 @@ final class PostgresAdmin {
                 .sum();
     }
 
-    /** PostgreSQL's first process of an instance, as far as it is on this machine, and may be seen. */
-    static Optional<ProcessHandle> postmaster(String instance) {
-        return ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains("postgres -D "))
-                .filter(process -> variables(process).contains("POD_NAME=" + instance + "\0"))
-                .findFirst();
-    }
-
-    /** Sends a signal to all processes of an instance. */
-    static void signal(String name, String instance) {
-        var pids = ProcessHandle.allProcesses()
-                .filter(process -> variables(process).contains("POD_NAME=" + instance + "\0"))
-                .map(ProcessHandle::pid);
-        Command.signal(name, pids.toList());
-    }
-
-    private static String variables(ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc", String.valueOf(process.pid()), "environ"));
-        } catch (IOException e) {
-            return ""; // it has ended
-        }
+    /** The processes of an instance's current pod. */
+    PodProcesses processes(String instance) {
+        return new PodProcesses(
+                pod(instance).map(pod -> Json.text(pod, "metadata", "uid")).orElse(""));
     }
 
     private List<JsonObject> list(ListQuery query) {

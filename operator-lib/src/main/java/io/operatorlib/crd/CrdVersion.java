@@ -1,5 +1,6 @@
 package io.operatorlib.crd;
 
+import com.google.common.base.Suppliers;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -12,6 +13,7 @@ import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.SchemaRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * One version of a custom resource: an immutable value, made from a {@link Kind}. It is served and not deprecated by
@@ -24,6 +26,10 @@ import java.util.List;
 public final class CrdVersion {
     private final Kind<?, ?> kind;
     private final ImmutableCrdVersionSettings settings;
+
+    // Generating a schema is costly, and each copy of a Crd with another setting asks for it again.
+    private final Supplier<JsonObject> asHub = Suppliers.memoize(() -> generateTree(true));
+    private final Supplier<JsonObject> asSpoke = Suppliers.memoize(() -> generateTree(false));
 
     private CrdVersion(Kind<?, ?> kind, ImmutableCrdVersionSettings settings) {
         this.kind = kind;
@@ -150,6 +156,10 @@ public final class CrdVersion {
 
     /** The entry of {@code spec.versions}. */
     JsonObject tree(boolean hub) {
+        return (hub ? asHub : asSpoke).get().deepCopy();
+    }
+
+    private JsonObject generateTree(boolean hub) {
         var schema = new JsonObject();
         schema.add(
                 "openAPIV3Schema",

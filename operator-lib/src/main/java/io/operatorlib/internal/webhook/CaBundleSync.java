@@ -11,7 +11,9 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -27,6 +29,9 @@ final class CaBundleSync {
     private final KubeClient client;
     private final List<Crd> crds;
     private final String fieldManager;
+
+    /** The {@code spec.conversion} for the latest webhook. It is the same in all CRDs. */
+    private final Map<ConversionWebhook, JsonObject> latest = new HashMap<>();
 
     CaBundleSync(KubeApi kube, List<Crd> crds, String fieldManager) {
         this.client = new KubeClient(kube);
@@ -53,7 +58,7 @@ final class CaBundleSync {
                 return State.ABSENT;
             }
             JsonObject live = found.get();
-            JsonObject wanted = Json.object(Json.parse(crd.convertedBy(webhook).json()), "spec", "conversion");
+            JsonObject wanted = describeConversion(crd, webhook);
             if (!hasSpokes(crd, live) || same(Json.object(live, "spec", "conversion"), wanted)) {
                 disown(live);
                 continue;
@@ -63,6 +68,13 @@ final class CaBundleSync {
             state = State.WRITTEN;
         }
         return state;
+    }
+
+    /** The wanted {@code spec.conversion}. Deriving it generates the whole schema, which is too costly for every check. */
+    private JsonObject describeConversion(Crd crd, ConversionWebhook webhook) {
+        latest.keySet().retainAll(List.of(webhook));
+        return latest.computeIfAbsent(
+                webhook, any -> Json.object(Json.parse(crd.convertedBy(webhook).json()), "spec", "conversion"));
     }
 
     /**

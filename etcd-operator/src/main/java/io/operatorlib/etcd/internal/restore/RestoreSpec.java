@@ -115,6 +115,8 @@ public record RestoreSpec(
     public static final Kind<RestoreSpec, RestoreStatus> KIND =
             Kind.of(EtcdCluster.GROUP, "v1", "EtcdRestore", RestoreSpec.class, RestoreStatus.class);
 
+    private static final Gson GSON = new Gson();
+
     public RestoreSpec {
         cluster = EmptyValues.text(cluster);
         undo = EmptyValues.text(undo);
@@ -157,7 +159,7 @@ public record RestoreSpec(
      * again. It is stored, so fields are only added at the end of this record.
      */
     String decision(String name) {
-        return BackupNames.hash(name + " " + new Gson().toJson(this));
+        return BackupNames.hash(name + " " + GSON.toJson(this));
     }
 
     /** The decision from before {@code clusterId} was added to a manifest. That edit must not repeat a finished restore. */

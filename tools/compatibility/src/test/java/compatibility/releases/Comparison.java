@@ -39,7 +39,10 @@ record Comparison(Release release, Map<String, String> options, String compatibi
 
     /** Returns the differences of each program; most have none. */
     List<List<Difference>> findDifferences() throws IOException {
-        runPrograms();
+        Path ofRelease = Files.createDirectories(reports).resolve("before.txt");
+        var cache = CachedResults.of(release.checkout(), findSources());
+        boolean allPrograms = options.isEmpty(); // other selections are short, or run only once
+        runPrograms(allPrograms && cache.restore(ofRelease));
         Map<String, String> before = readResults("before");
         Map<String, String> after = readResults("after");
         assertThat(List.copyOf(after.keySet())).isNotEmpty().isEqualTo(List.copyOf(before.keySet()));
@@ -50,19 +53,23 @@ record Comparison(Release release, Map<String, String> options, String compatibi
             differences.add(Difference.find(
                     program, JsonParser.parseString(result), JsonParser.parseString(after.get(program))));
         });
+        if (allPrograms) {
+            cache.store(ofRelease);
+        }
         return differences;
     }
 
-    private void runPrograms() throws IOException {
-        Files.createDirectories(reports);
+    private void runPrograms(boolean releaseIsCached) throws IOException {
         Javac.compile(findSources(), findLibrary(release), classes);
         Files.writeString(classes.resolve("logback-test.xml"), "<configuration><root level=\"OFF\"/></configuration>");
         String to = options.get(OPTIONS + "to");
-        try (var before = start("before", release.checkout(), findLibrary(release));
+        try (var before = releaseIsCached ? null : start("before", release.checkout(), findLibrary(release));
                 var after = to == null
                         ? start("after", Checkout.file("pom.xml").getParent(), Jars.today())
                         : start("after", Releases.named(to).checkout(), findLibrary(Releases.named(to)))) {
-            before.awaitExit(Duration.ofMinutes(DEADLINE_MINUTES)).successful();
+            if (before != null) {
+                before.awaitExit(Duration.ofMinutes(DEADLINE_MINUTES)).successful();
+            }
             after.awaitExit(Duration.ofMinutes(DEADLINE_MINUTES)).successful();
         }
     }

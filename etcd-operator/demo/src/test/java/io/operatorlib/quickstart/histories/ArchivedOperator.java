@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class ArchivedOperator {
         var images = new ArrayList<>(List.of(IMAGE.get()));
         options.images().images().stream()
                 .filter(image -> !image.pattern().equals(IMAGE.get().pattern()))
+                .map(ArchivedOperator::limitToOneCore)
                 .forEach(images::add);
         return options.images(new ImageCatalog(images));
     }
@@ -50,6 +52,13 @@ public final class ArchivedOperator {
     /** Starts a cluster with these {@link #options}. */
     public static LocalCluster startCluster(LocalPrograms programs, Path folder) throws IOException {
         return LocalCluster.start(options(programs, folder));
+    }
+
+    /** Many members share the machine. On one core each, they spend a fifth less CPU time, because they wake fewer threads. */
+    private static LocalImage limitToOneCore(LocalImage etcd) {
+        var environment = new HashMap<>(etcd.environment());
+        environment.put("GOMAXPROCS", "1");
+        return new LocalImage(etcd.pattern(), etcd.files(), environment, etcd.entrypoint(), etcd.arguments());
     }
 
     private static LocalImage buildImage() {

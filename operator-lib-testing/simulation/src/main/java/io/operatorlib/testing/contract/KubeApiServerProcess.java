@@ -1,5 +1,6 @@
 package io.operatorlib.testing.contract;
 
+import com.google.common.base.Suppliers;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kubernetes.client.util.ClientBuilder;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A real kube-apiserver with its etcd, which listen on loopback until {@link #close}. For contract tests. */
 public final class KubeApiServerProcess implements AutoCloseable {
@@ -34,6 +36,10 @@ public final class KubeApiServerProcess implements AutoCloseable {
     // below the range of ephemeral ports, so that no other program gets one before this one listens
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
+
+    /** Generating it takes about a second, so the servers of one JVM share it. */
+    private static final Supplier<String> SERVICE_ACCOUNT_KEY =
+            Suppliers.memoize(KubeApiServerProcess::generateServiceAccountKey);
 
     private final Path dir;
     private final List<Process> processes = new ArrayList<>();
@@ -63,7 +69,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
                 "--initial-cluster=default=http://127.0.0.1:" + peer,
                 "--unsafe-no-fsync");
         start("etcd", etcd);
-        Path key = Files.writeString(dir.resolve("sa.key"), serviceAccountKey());
+        Path key = Files.writeString(dir.resolve("sa.key"), SERVICE_ACCOUNT_KEY.get());
         Path tokens = Files.writeString(dir.resolve("tokens.csv"), TOKEN + ",admin,1,system:masters\n");
         url = "https://127.0.0.1:" + port;
         var server = new Subprocess(
@@ -163,7 +169,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         }
     }
 
-    private static String serviceAccountKey() {
+    private static String generateServiceAccountKey() {
         try {
             var generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);

@@ -1,0 +1,28 @@
+package compatibility.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CachedResultsTest {
+    @Test
+    void resultsAreRestoredOnlyForTheSameBuildAndTheSamePrograms(@TempDir Path folder) throws IOException {
+        Path checkout = folder.resolve("checkout-1");
+        List<Path> sources = List.of(Files.writeString(folder.resolve("Parts.java"), "one part"));
+        Path restored = folder.resolve("restored.txt");
+        CachedResults.of(checkout, sources).store(Files.writeString(folder.resolve("before.txt"), "apply\t{}"));
+
+        assertThat(CachedResults.of(checkout, sources).restore(restored)).isTrue();
+        assertThat(restored).hasContent("apply\t{}");
+        assertThat(CachedResults.of(folder.resolve("checkout-2"), sources).restore(restored))
+                .isFalse();
+
+        Files.writeString(sources.get(0), "two parts");
+        assertThat(CachedResults.of(checkout, sources).restore(restored)).isFalse();
+    }
+}

@@ -57,7 +57,7 @@ public final class OperatorProcess implements RunningOperator {
     public synchronized void start() throws IOException {
         pod.refresh();
         exitSeen = false;
-        var program = new Subprocess().in(launch.directory()).log(log).withoutInput();
+        var program = new Subprocess().in(launch.directory()).log(log);
         Map<String, String> environment = program.environment();
         isolate(environment, home, pod.temporaryFolder(home));
         environment.put("AWS_EC2_METADATA_DISABLED", "true");

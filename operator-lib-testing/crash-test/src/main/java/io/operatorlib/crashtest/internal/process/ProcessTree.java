@@ -63,6 +63,8 @@ final class ProcessTree {
             // PrintStream ignores a broken pipe: the run does not depend on the watchdog
             new PrintStream(watchdog.getOutputStream(), true, StandardCharsets.US_ASCII).println(root.pid());
         }
+        // The input is empty. It ends only now, so that a program can wait until the watchdog knows it.
+        root.getOutputStream().close();
     }
 
     OptionalInt exitCode() {

@@ -1,6 +1,7 @@
 // region website-operator
 package com.example;
 
+import com.google.common.html.HtmlEscapers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -38,7 +39,10 @@ public final class WebsiteOperator {
 
     /** Plans the writes for one Website: a pure function, without calls, clock or memory. */
     static Plan<WebsiteStatus> reconcile(Observed<WebsiteSpec, WebsiteStatus> seen) {
-        var html = "<h1>" + seen.spec().title() + "</h1>\n<p>" + seen.spec().page() + "</p>\n";
+        // escaped, so that a browser shows a user's < and & as text
+        var title = HtmlEscapers.htmlEscaper().escape(seen.spec().title());
+        var text = HtmlEscapers.htmlEscaper().escape(seen.spec().page());
+        var html = "<h1>" + title + "</h1>\n<p>" + text + "</p>\n";
         var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", html));
         var labels = Map.of("website", seen.meta().name());
         var deployment = Resources.deployment(seen.childMeta("web"), labels, 1, pod(page));

@@ -1,5 +1,6 @@
 package ${package};
 
+import com.google.common.html.HtmlEscapers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -26,7 +27,10 @@ public final class ${kind}Operator {
 
     /** Plans what to write from what is observed. A pure function: no API calls, no clock, no state. */
     static Plan<${kind}Status> reconcile(Observed<${kind}Spec, ${kind}Status> seen) {
-        var html = "<h1>" + seen.spec().title() + "</h1>\n<p>" + seen.spec().page() + "</p>\n";
+        // escaped, so that a browser shows a user's < and & as text
+        var title = HtmlEscapers.htmlEscaper().escape(seen.spec().title());
+        var text = HtmlEscapers.htmlEscaper().escape(seen.spec().page());
+        var html = "<h1>" + title + "</h1>\n<p>" + text + "</p>\n";
         var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", html));
         var ready = seen.owned(V1ConfigMap.class).size() == 1;
         return Plan.of(new ${kind}Status(ready))

@@ -17,11 +17,11 @@ class ${kind}OperatorTest {
     /** The reconciler alone: an observation goes in, and a plan comes out. */
     @Test
     void plansAPageWithTheTitle() {
-        var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Hello", "It works."))
+        var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Q&A", "Is 1 < 2?"))
                 .build();
         var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
         var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");
-        assertEquals("<h1>Hello</h1>\n<p>It works.</p>\n", page);
+        assertEquals("<h1>Q&amp;A</h1>\n<p>Is 1 &lt; 2?</p>\n", page);
     }
 
     /** Rollbacks rely on the revision. The first run creates the file: commit it. */

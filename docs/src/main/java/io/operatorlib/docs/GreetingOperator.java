@@ -20,6 +20,7 @@ public final class GreetingOperator {
     static final Kind<GreetingSpec, GreetingStatus> GREETING =
             Kind.of("demo.operatorlib.io", "v1", "Greeting", GreetingSpec.class, GreetingStatus.class);
 
+    // region greeting-reconciler
     static Plan<GreetingStatus> reconcile(Observed<GreetingSpec, GreetingStatus> seen) {
         var page = new V1ConfigMap()
                 .metadata(seen.childMeta("page"))
@@ -29,6 +30,7 @@ public final class GreetingOperator {
                 .apply(page)
                 .condition(Condition.ready(pages == 1, "PageWritten", "the page is in a ConfigMap"));
     }
+    // endregion
 
     static Operator operator() {
         return Operator.named("greeting-operator")

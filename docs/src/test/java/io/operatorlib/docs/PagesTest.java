@@ -141,8 +141,10 @@ class PagesTest {
 
     @Test
     void theReadmeShowsAWholeOperatorInFewLines() throws IOException {
-        var block = JAVA_BLOCK.matcher(Files.readString(Checkout.file("README.md")));
-        assertThat(block.find()).isTrue();
+        String readme = Files.readString(Checkout.file("README.md"));
+        var block = JAVA_BLOCK.matcher(readme);
+
+        assertThat(block.find(readme.indexOf("## A whole operator"))).isTrue();
         assertThat(block.group(1)).contains("public static void main");
         assertThat(block.group(1).lines()).hasSizeLessThan(LINES_OF_A_WHOLE_OPERATOR);
         assertThat(Checkout.file("operator-lib/src/main/javadoc/overview.html"))

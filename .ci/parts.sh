@@ -63,7 +63,7 @@ run_comparison() {
 run_site() { nice tools/site build --compiled; }
 
 # They get the processor time that the real servers leave. So a simulated thread may wait long without being blocked.
-# They never wait, so more than two at once in a JVM would only compete for the processor's caches.
+# Simulations only compute, so more than two at once in a JVM would only compete for the processor's caches.
 run_simulations() {
   local pool=-Djunit.jupiter.execution.parallel.config.fixed
   run_tests 19 simulations -T2 -Plarge -Doperatorlib.sim.stuckSeconds=300 -Doperatorlib.tests.deadlineSeconds=1800 \

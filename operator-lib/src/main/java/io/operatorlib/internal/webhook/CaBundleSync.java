@@ -70,7 +70,7 @@ final class CaBundleSync {
         return state;
     }
 
-    /** The wanted {@code spec.conversion}. Deriving it generates the whole schema, which is too costly for every check. */
+    /** The wanted {@code spec.conversion}. Deriving it prints and parses the whole CRD, which is too costly for every check. */
     private JsonObject describeConversion(Crd crd, ConversionWebhook webhook) {
         latest.keySet().retainAll(List.of(webhook));
         return latest.computeIfAbsent(

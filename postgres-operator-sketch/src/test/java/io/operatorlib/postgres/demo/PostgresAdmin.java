@@ -204,8 +204,7 @@ final class PostgresAdmin {
 
     /** The processes of an instance's current pod. */
     PodProcesses processes(String instance) {
-        return new PodProcesses(
-                pod(instance).map(pod -> Json.text(pod, "metadata", "uid")).orElse(""));
+        return new PodProcesses(pod(instance).map(Json::uid).orElse(""));
     }
 
     private List<JsonObject> list(ListQuery query) {

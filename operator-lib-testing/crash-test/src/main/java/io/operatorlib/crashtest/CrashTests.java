@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest;
 
 import io.operatorlib.crashtest.internal.junit.JUnitSearch;
+import io.operatorlib.crashtest.internal.junit.OperatorJar;
 import io.operatorlib.crashtest.internal.scenario.JavaCode;
 import io.operatorlib.crashtest.internal.scenario.ScenarioBuilder;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  *
  * <pre>{@code
  * // in a method with @TestFactory
- * return CrashTests.of(run -> startOperator(run.kubeconfig()))
+ * return CrashTests.ofJar(Path.of("target/operator.jar"))
  *         .setup(Path.of("k8s/crd.yaml"))
  *         .apply(Path.of("k8s/shop.yaml")).waitFor("Shop/a condition=Ready")
  *         .delete(Path.of("k8s/shop.yaml"))
@@ -32,8 +34,8 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * <p><b>Guarantees.</b> A killed operator cannot reach the API server, even if its threads live on. Code of the test that
  * hangs does not hang the test. A search that has tested too little fails.
  *
- * <p><b>Limits.</b> Static fields and files survive a crash. Webhooks are left out. The builder is not thread-safe, and
- * its methods throw an unchecked exception for a wrong argument.
+ * <p><b>Limits.</b> With {@link #of}, static fields and files survive a crash, and webhooks are left out. The builder is
+ * not thread-safe, and its methods throw an unchecked exception for a wrong argument.
  */
 public final class CrashTests {
     /** Starts an operator. It is called for every start, also by several threads at a time. */
@@ -42,7 +44,7 @@ public final class CrashTests {
         /**
          * Creates a new client from {@link Run#kubeconfig}, and a new operator. An exception counts as the operator's exit.
          *
-         * @return what stops the operator; it is closed after the operator's connections have been cut
+         * @return what stops the operator; in a crash, it is closed after the operator's connections have been cut
          */
         AutoCloseable start(Run run) throws Exception;
     }
@@ -83,13 +85,50 @@ public final class CrashTests {
 
     private final ScenarioBuilder scenario;
 
-    private CrashTests(Starter starter) {
-        scenario = new ScenarioBuilder(context -> starter.start(new Run(context)));
+    private CrashTests(ScenarioBuilder scenario) {
+        this.scenario = scenario;
     }
 
-    /** Begins the description of a test. End it with {@link #trials}. */
+    /** Begins a test of an operator that runs in the test's JVM. End it with {@link #trials}. */
     public static CrashTests of(Starter starter) {
-        return new CrashTests(Objects.requireNonNull(starter, "starter"));
+        Objects.requireNonNull(starter, "starter");
+        return new CrashTests(new ScenarioBuilder(context -> starter.start(new Run(context))));
+    }
+
+    /**
+     * Begins a test of an executable jar, such as that of a Quarkus or Spring Boot application. The jar runs as in
+     * {@link #ofCommand}, on the test's Java runtime. Give JVM options with {@code env("JAVA_TOOL_OPTIONS", ...)}.
+     *
+     * @param jar must have been built, so with Maven the test is an integration test
+     */
+    public static CrashTests ofJar(Path jar, String... arguments) {
+        return new CrashTests(new ScenarioBuilder(new OperatorJar(jar).command(List.of(arguments))));
+    }
+
+    /**
+     * Begins a test of an operator that runs as a process. The process gets the variable {@code KUBECONFIG}, a home folder
+     * of its own, and of the test's variables only those that programs need to start. If it exits without a fault, the
+     * test fails with its last lines. After a fault it is restarted, as in a pod.
+     *
+     * @param command the program and its arguments, in which {@code {kubeconfig}} is the path of the kubeconfig, and each
+     *     {@code {port}} is a free port
+     */
+    public static CrashTests ofCommand(String... command) {
+        return new CrashTests(new ScenarioBuilder(List.of(command)));
+    }
+
+    /** Gives the process a variable, which overrides that of the install manifest. It may have the placeholders of {@link #ofCommand}. */
+    public CrashTests env(String name, String value) {
+        scenario.variable(name, Objects.requireNonNull(value, "value"));
+        return this;
+    }
+
+    /** Tells the process where its run's {@link #fixture} is, as in {@code env("DNS_URL", FakeDns.class, FakeDns::url)}. */
+    public <F> CrashTests env(String name, Class<F> fixture, Function<? super F, String> value) {
+        Objects.requireNonNull(fixture, "fixture");
+        Objects.requireNonNull(value, "value");
+        scenario.variable(name, run -> Objects.requireNonNull(value.apply(run.fixture(fixture)), "the value is null"));
+        return this;
     }
 
     /**
@@ -109,7 +148,8 @@ public final class CrashTests {
 
     /**
      * Installs a manifest, and runs the operator under the ServiceAccount of its Deployment, so that a missing
-     * permission fails the test. Without this, the operator is an administrator.
+     * permission fails the test. Without this, the operator is an administrator. A process also gets the arguments,
+     * variables, volumes and webhooks of its container.
      */
     public CrashTests install(Path manifests) {
         scenario.addPath("install", manifests);
@@ -159,7 +199,8 @@ public final class CrashTests {
      *
      * @param key with any number of values: {@code only}, {@code faults}, {@code ignore}, {@code exec}, {@code runningJobs};
      *     with one: {@code quiet}, {@code patience}, {@code timeout}, {@code parallel}, {@code pairs}, {@code repeat},
-     *     {@code attempts}, {@code known}, {@code report}, {@code container}, {@code apiServer}
+     *     {@code attempts}, {@code known}, {@code report}, {@code container}, {@code apiServer}, {@code verbose};
+     *     for a process also {@code network}, {@code hostPorts} and {@code webhookPort}
      */
     public CrashTests set(String key, String... values) {
         scenario.set(key, List.of(values));
@@ -167,7 +208,8 @@ public final class CrashTests {
     }
 
     /**
-     * Runs all trials, and prints the progress and the report. Return the result from a {@code @TestFactory} method.
+     * Runs all trials, and prints the result. The operator's output goes to the folder {@code logs} of the report.
+     * Return the result from a {@code @TestFactory} method.
      *
      * @return a test that fails if too little was tested, and one for each trial, named as for the option {@code only}
      * @throws AssertionError if one of them fails and no {@code @TestFactory} method has made this call, because JUnit

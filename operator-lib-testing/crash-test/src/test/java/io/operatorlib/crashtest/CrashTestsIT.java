@@ -249,12 +249,15 @@ class CrashTestsIT {
     @Test
     void aStartThatThrowsFailsWithItsCause() {
         var tests = ordering(run -> {
+            System.out.println("reading the licence");
             throw new IllegalStateException("cannot start ".repeat(50), new IOException("no licence"));
         });
 
         assertThatThrownBy(tests::trials)
                 .hasMessageContaining("exited in step 0")
                 .hasMessageContaining("no licence");
+        assertThat(folder.resolve("logs/run-001-no-fault.log")).content().contains("reading the licence");
+        assertThat(folder.resolve("report.html")).content().contains("reading the licence");
     }
 
     @Test

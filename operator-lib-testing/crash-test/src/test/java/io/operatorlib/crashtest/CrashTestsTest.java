@@ -23,12 +23,24 @@ class CrashTestsTest {
             exec      | {command: [             | must be YAML
             exec      | {stdout: a}             | a map with command
             known     | missing.yaml            | missing.yaml does not exist
+            network   | own                     | begin with ofJar or ofCommand
+            verbose   | yes                     | true or false
             container | a                       | give one with install(...)
             """)
     void aWrongOptionIsRefused(String key, String value, String message) {
         assertThatThrownBy(
                         () -> tests.step("deleteChild", "Pod/a").set(key, value).trials())
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void wrongCommandsAndVariablesAreRefused() {
+        assertThatThrownBy(CrashTests::ofCommand).hasMessageContaining("name the operator's program");
+        assertThatThrownBy(CrashTests.ofCommand("java -jar a.jar").step("deleteChild", "Pod/a")::trials)
+                .hasMessageContaining("give each argument separately");
+        assertThatThrownBy(() -> tests.env("A", "b")).hasMessageContaining("begin with ofJar or ofCommand");
+        assertThatThrownBy(() -> CrashTests.ofCommand("java").env("KUBECONFIG", "mine"))
+                .hasMessageContaining("its own cluster");
     }
 
     @Test

@@ -41,20 +41,25 @@ public final class JUnitSearch {
         Optional<String> factory = factoryMethod();
         Path folder = builder.report()
                 .orElseGet(() -> newFolder(factory.orElse("report").replace('#', '.')));
-        String replay =
-                factory.map(test -> ShellWords.quote("-Dtest=" + test) + " ").orElse("");
+        String replay = factory.map(test -> ShellWords.quote(select(test, builder)) + " ")
+                .orElse("");
         try (var shutdown = new Shutdown()) {
             Scenario scenario = builder.build();
             var reports = ReportFolder.prepare(folder);
-            Results results = new Search(
-                            scenario, plan -> Run.play(scenario, plan, shutdown::hasBegun), JUnitSearch::print)
-                    .strict(true)
-                    .run(builder.only());
+            Results results;
+            try (var logs = new RunLogs(folder.resolve("logs"), builder.verbose())) {
+                results = new Search(
+                                scenario,
+                                logs.capture(plan -> Run.play(scenario, plan, shutdown::hasBegun)),
+                                new Progress(builder.verbose()))
+                        .strict(true)
+                        .run(builder.only());
+            }
             var report = new Report(scenario, results, trial -> replay + "\"-D" + ONLY + "=" + trial.name() + "\"");
             reports.write(report);
             var verdicts = new Verdicts(
                     report, "Details: " + folder.resolve("report.html").toUri());
-            print(verdicts.summary());
+            Progress.print(verdicts.summary());
             if (factory.isEmpty()) {
                 verdicts.requireNoFailure();
             }
@@ -87,7 +92,8 @@ public final class JUnitSearch {
                 .map(method -> method.getDeclaringClass().getName().replaceFirst(".*\\.", "") + "#" + method.getName());
     }
 
-    private static void print(String text) {
-        System.out.println("crash-test: " + Verdicts.forJava(text));
+    /** Maven's option that selects a test. Surefire would run one of Failsafe's before the operator's jar is built. */
+    private static String select(String test, ScenarioBuilder builder) {
+        return (builder.startsProcess() && test.matches("(IT.*|.*IT|.*ITCase)#.*") ? "-Dit.test=" : "-Dtest=") + test;
     }
 }

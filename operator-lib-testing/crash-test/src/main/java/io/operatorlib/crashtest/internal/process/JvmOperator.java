@@ -18,8 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -42,12 +40,15 @@ public final class JvmOperator implements RunningOperator {
     /** An orderly stop may retry requests for minutes, and none of them can arrive. */
     private static final Duration MAX_STOP = Duration.ofSeconds(10);
 
+    /** At the end of a run, the time in which the operator can close its watches. Clients log an error for one that is cut. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
     private final JvmLaunch launch;
     private final TestCode test;
     private final Path folder;
     private final String kubeconfig;
     private final Duration stopLimit;
-    private final Queue<String> log = new ConcurrentLinkedQueue<>();
+    private final LogTail log = new LogTail(ThreadOutput.destination());
     private final Closer gates = Closer.create();
     private final AtomicInteger starts = new AtomicInteger();
     private volatile @Nullable Start latest;
@@ -66,7 +67,7 @@ public final class JvmOperator implements RunningOperator {
         Gate gate = gates.register(new Gate(kubeconfig));
         Path file =
                 Files.writeString(folder.resolve("operator-kubeconfig-" + starts.incrementAndGet()), gate.kubeconfig());
-        log.add("--- crash-test starts the operator, which logs to the test's output ---");
+        log.add("--- crash-test starts the operator ---");
         synchronized (this) { // its first request may already ask for the kill
             latest = new Start(gate, file);
         }
@@ -117,6 +118,9 @@ public final class JvmOperator implements RunningOperator {
     @Override
     public void kill() {
         current().ifPresent(start -> {
+            if (!start.dead && start.failure == null) {
+                log.add("--- crash-test kills the operator ---");
+            }
             start.dead = true; // before the operator can notice anything
             start.gate.revoke();
             start.killed.release();
@@ -145,12 +149,18 @@ public final class JvmOperator implements RunningOperator {
 
     @Override
     public String log() {
-        return String.join("\n", log);
+        return log.text();
     }
 
     @Override
     public void close() throws IOException {
         try (gates) {
+            Start last = current().orElse(null);
+            if (last != null && last.returned) {
+                last.dead = true;
+                last.killed.release();
+                last.thread.join(GRACE);
+            }
             kill();
             awaitStop();
         } catch (InterruptedException e) {
@@ -174,6 +184,7 @@ public final class JvmOperator implements RunningOperator {
             this.gate = gate;
             this.file = file;
             this.thread = new UserThread<>(group, () -> {
+                ThreadOutput.redirect(log.openStream(() -> dead));
                 runUntilKilled();
                 return this;
             });

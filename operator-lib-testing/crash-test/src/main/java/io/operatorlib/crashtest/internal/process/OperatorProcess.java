@@ -3,7 +3,9 @@ package io.operatorlib.crashtest.internal.process;
 import io.operatorlib.crashtest.internal.isolation.Namespaces;
 import io.operatorlib.crashtest.internal.scenario.Launch;
 import io.operatorlib.testing.internal.process.Subprocess;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,13 +33,14 @@ public final class OperatorProcess implements RunningOperator {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(kubeconfig|port)}");
 
     /** The end of the log that a report keeps. */
-    private static final int LOG_BYTES = 64 << 10;
+    static final int LOG_BYTES = 64 << 10;
 
     private final Launch launch;
     private final OperatorPod pod;
     private final Path home;
     private final Path kubeconfig;
     private final Path log;
+    private final OutputStream output = ThreadOutput.destination();
     private @Nullable ProcessTree tree;
     private int starts;
     private boolean exitSeen;
@@ -59,17 +62,27 @@ public final class OperatorProcess implements RunningOperator {
         exitSeen = false;
         var program = new Subprocess().in(launch.directory()).log(log);
         Map<String, String> environment = program.environment();
-        isolate(environment, home, pod.temporaryFolder(home));
+        Path temporary = pod.temporaryFolder(home);
+        isolate(environment, home, temporary);
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
         environment.putAll(pod.variables());
-        // the JVM takes the home folder from the password file, not from HOME
-        environment.merge("JAVA_TOOL_OPTIONS", "\"-Duser.home=" + home + "\"", (given, ours) -> ours + " " + given);
         launch.environment().forEach((name, value) -> environment.put(name, fill(value)));
+        // the JVM takes the home folder from the password file, not from HOME
+        addJavaProperty(environment, "user.home", home);
+        if (launch.test() != null) {
+            // a killed JVM does not delete its temporary files, and ignores TMPDIR
+            addJavaProperty(environment, "java.io.tmpdir", temporary);
+        }
         environment.put("KUBECONFIG", kubeconfig.toString());
         Files.writeString(log, "--- crash-test starts the operator ---\n", StandardOpenOption.APPEND);
         tree = new ProcessTree(
                 program, pod.command(launch.command().stream().map(this::fill).toList(), environment));
         starts++;
+    }
+
+    /** A value that the user or the manifest gives comes later, and wins. */
+    private static void addJavaProperty(Map<String, String> environment, String name, Path value) {
+        environment.merge("JAVA_TOOL_OPTIONS", "\"-D" + name + "=" + value + "\"", (given, ours) -> ours + " " + given);
     }
 
     /** Removes the user's variables, and names the operator's own folders. */
@@ -178,7 +191,10 @@ public final class OperatorProcess implements RunningOperator {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         kill();
+        try (var in = new FileInputStream(log.toFile())) { // unlike a channel, it works after an interrupt
+            in.transferTo(output);
+        }
     }
 }

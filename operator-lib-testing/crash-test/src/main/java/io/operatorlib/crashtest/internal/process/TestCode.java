@@ -4,7 +4,9 @@ import com.google.common.base.Ascii;
 import com.google.common.io.Closer;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.JavaCode;
+import io.operatorlib.crashtest.internal.scenario.Launch;
 import io.operatorlib.crashtest.internal.scenario.Step;
+import io.operatorlib.crashtest.internal.scenario.TestLaunch;
 import io.operatorlib.internal.json.Durations;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,7 +38,23 @@ public final class TestCode implements JavaCode.Context, Closeable {
         this.timeout = timeout;
     }
 
-    public void addFixture(Callable<?> factory) throws InterruptedException {
+    /** Creates the fixtures of a launch, and returns it with the variables that are computed from them. */
+    public Launch prepare(Launch launch) throws InterruptedException {
+        TestLaunch test = launch.test();
+        if (test == null) {
+            return launch;
+        }
+        for (Callable<?> factory : test.fixtures()) {
+            addFixture(factory);
+        }
+        var values = new LinkedHashMap<String, String>();
+        for (var variable : test.variables().entrySet()) {
+            values.put(variable.getKey(), require("computing the variable " + variable.getKey(), variable.getValue()));
+        }
+        return launch.withVariables(values);
+    }
+
+    void addFixture(Callable<?> factory) throws InterruptedException {
         Object fixture = require("creating a fixture", any -> factory.call());
         fixtures.add(fixture);
         if (fixture instanceof AutoCloseable closeable) {
@@ -83,7 +101,11 @@ public final class TestCode implements JavaCode.Context, Closeable {
 
     private <T> T call(String what, JavaCode<T> code) throws ExecutionException, InterruptedException {
         try {
-            return new UserThread<>(Thread.currentThread().getThreadGroup(), () -> code.call(this)).await(timeout);
+            return new UserThread<>(Thread.currentThread().getThreadGroup(), () -> {
+                        ThreadOutput.release(); // what a step or a check prints is meant for the console
+                        return code.call(this);
+                    })
+                    .await(timeout);
         } catch (TimeoutException e) {
             throw new CannotTestException(
                     what + " did not return within " + Durations.format(timeout)

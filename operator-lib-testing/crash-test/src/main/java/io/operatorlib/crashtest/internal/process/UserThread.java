@@ -37,6 +37,11 @@ final class UserThread<T> {
         }
     }
 
+    /** Waits for the code's end, but not longer than this. */
+    void join(Duration limit) throws InterruptedException {
+        TimeUnit.NANOSECONDS.timedJoin(thread, limit.toNanos());
+    }
+
     /** Where the code is, with a line break before each frame. */
     String stack() {
         return Stream.of(thread.getStackTrace())

@@ -40,7 +40,7 @@ final class Unchecked {
         }
         if (results.count(Verdict.UNCONFIRMED) > 0) {
             gaps.add("whether the unconfirmed trials are races"
-                    + (scenario.launch().inJvm() == null ? "; --strict fails on them" : ""));
+                    + (scenario.launch().test() == null ? "; --strict fails on them" : ""));
         }
         if (results.count(Verdict.KNOWN) > 0) {
             gaps.add("what follows a known finding in its trial");

@@ -23,6 +23,10 @@ public final class Logs {
     private static final Pattern BAD_FLAG =
             Pattern.compile("flag provided but not defined|(Error: )?unknown flag|invalid value ");
 
+    /** The frames of a Java exception after its first. They would push its message and its causes out of an excerpt. */
+    private static final Pattern LATER_FRAMES =
+            Pattern.compile("(?m)^(\\tat .*\\R)(?:\\t++(?:at |\\.\\.\\. \\d).*\\R)++");
+
     private Logs() {}
 
     /** The last crash, or else the last lines, to be appended to an error message. */
@@ -50,7 +54,10 @@ public final class Logs {
     }
 
     private static List<String> lines(String log) {
-        return log.lines()
+        return LATER_FRAMES
+                .matcher(log)
+                .replaceAll("$1")
+                .lines()
                 .map(line -> line.length() > LINE_LENGTH ? line.substring(0, LINE_LENGTH) + "..." : line)
                 .toList();
     }

@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of one run, the operator, and the proxy between them. */
@@ -67,18 +66,16 @@ final class Testbed implements Closeable {
                     proxy.kubeconfig().replace("namespace: default", "namespace: " + installation.namespace());
             Duration timeout = scenario.waits().timeout();
             code = parts.register(new TestCode(cluster.kubeconfig(), timeout));
+            Launch prepared = code.prepare(launch);
             JvmLaunch inJvm = launch.inJvm();
             if (inJvm != null) {
-                for (Callable<?> fixture : inJvm.fixtures()) {
-                    code.addFixture(fixture);
-                }
                 shipped = null;
                 operator = parts.register(new JvmOperator(inJvm, code, folder, kubeconfig, timeout));
             } else {
-                var pod = parts.register(new OperatorPod(launch, folder, kubeconfig, account::token));
+                var pod = parts.register(new OperatorPod(prepared, folder, kubeconfig, account::token));
                 var routes = parts.register(new WebhookRoutes(cluster, installation, pod));
                 var webhooks = new WebhookReadiness(cluster.client(), installation, routes, pod);
-                shipped = new Shipped(new OperatorProcess(launch, pod, folder, kubeconfig), pod, webhooks);
+                shipped = new Shipped(new OperatorProcess(prepared, pod, folder, kubeconfig), pod, webhooks);
                 operator = parts.register(shipped.process());
             }
         } catch (IOException | InterruptedException | RuntimeException e) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import io.operatorlib.crashtest.internal.isolation.Namespaces;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param ownNetwork whether each copy has a network namespace
  * @param hostPorts the ports of this machine's loopback interface that it reaches from there
  * @param namespaces asks the machine once, when a run first needs them
- * @param inJvm null for an operator that the command starts
+ * @param inJvm null for an operator that is a process
+ * @param test null unless a JUnit test starts the operator
  */
 public record Launch(
         List<String> command,
@@ -30,7 +32,8 @@ public record Launch(
         boolean ownNetwork,
         Set<Integer> hostPorts,
         Supplier<Optional<Namespaces>> namespaces,
-        @Nullable JvmLaunch inJvm) {
+        @Nullable JvmLaunch inJvm,
+        @Nullable TestLaunch test) {
     public static final List<String> KEYS =
             List.of("command", "env", "install", "container", "network", "hostPorts", "webhookPort");
 
@@ -42,11 +45,11 @@ public record Launch(
             boolean ownNetwork,
             Set<Integer> hostPorts,
             Supplier<Optional<Namespaces>> namespaces) {
-        this(command, environment, directory, installation, ownNetwork, hostPorts, namespaces, null);
+        this(command, environment, directory, installation, ownNetwork, hostPorts, namespaces, null, null);
     }
 
     /** An operator in this JVM has the account of the install manifest, but no pod to which webhooks could lead. */
-    static Launch read(Settings settings, JvmLaunch inJvm) {
+    static Launch read(Settings settings, TestLaunch test, JvmLaunch inJvm) {
         Installation whole = new InstallationReader(settings).read("java");
         var notes = new ArrayList<>(whole.notes());
         if (whole.operator() != null) {
@@ -62,10 +65,14 @@ public record Launch(
         var installation = new Installation(
                 whole.shipped(), whole.setup(), whole.operator(), whole.namespace(), List.of(), 0, null, notes);
         return new Launch(
-                List.of(), Map.of(), settings.directory(), installation, false, Set.of(), Optional::empty, inJvm);
+                List.of(), Map.of(), settings.directory(), installation, false, Set.of(), Optional::empty, inJvm, test);
     }
 
     static Launch read(Settings settings) {
+        return read(settings, null);
+    }
+
+    static Launch read(Settings settings, @Nullable TestLaunch test) {
         List<String> command = command(settings);
         Installation installation = new InstallationReader(settings).read(command.get(0));
         Supplier<Optional<Namespaces>> namespaces = Suppliers.memoize(Namespaces::find);
@@ -76,7 +83,15 @@ public record Launch(
                 installation,
                 ownNetwork(settings, installation, namespaces),
                 settings.list("hostPorts").stream().map(Launch::port).collect(Collectors.toSet()),
-                namespaces);
+                namespaces,
+                null,
+                test);
+    }
+
+    public Launch withVariables(Map<String, String> more) {
+        var all = new LinkedHashMap<>(environment);
+        all.putAll(more);
+        return new Launch(command, all, directory, installation, ownNetwork, hostPorts, namespaces, inJvm, test);
     }
 
     /** Whether the operator gets the files and variables of a pod from its first start on. */
@@ -84,9 +99,14 @@ public record Launch(
         return inJvm == null && (ownNetwork || installation.leadsWebhooks());
     }
 
-    /** Whether several copies can run at a time. An operator as it is shipped has fixed ports. */
+    /**
+     * Whether several copies can run at a time. An operator as it is shipped has fixed ports. A JUnit test tries it all
+     * the same, unless a webhook could reach the wrong copy.
+     */
     public boolean sideBySide() {
-        return ownNetwork || !asPod();
+        return ownNetwork
+                || !asPod()
+                || (test != null && installation.webhooks().isEmpty());
     }
 
     /** Sentences for the report about what the test covers. */

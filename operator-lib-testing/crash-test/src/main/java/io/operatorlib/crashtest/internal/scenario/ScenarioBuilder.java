@@ -10,6 +10,7 @@ import io.operatorlib.internal.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the scenario of a JUnit test. It is validated as a scenario file is. */
 public final class ScenarioBuilder {
-    private static final List<String> LISTS = List.of("only", "faults", "ignore", "exec", "runningJobs");
+    private static final List<String> LISTS = List.of("only", "faults", "ignore", "exec", "runningJobs", "hostPorts");
     private static final List<String> VALUES = List.of(
             "quiet",
             "patience",
@@ -33,20 +34,63 @@ public final class ScenarioBuilder {
             "known",
             "report",
             "container",
+            "network",
+            "webhookPort",
+            "verbose",
             "apiServer");
 
     /** Half of the command's default, because the operators share the test's heap. */
     private static final int PARALLEL = 8;
 
-    private final JavaCode<AutoCloseable> start;
+    /** The start of a JVM keeps a processor busy for seconds. With more of them, starts run into the timeout. */
+    private static final int PROCESSES_PER_CPU = 2;
+
+    /** Null for an operator that is a process. */
+    private final @Nullable JavaCode<AutoCloseable> start;
+
+    private final Map<String, JavaCode<String>> variables = new LinkedHashMap<>();
     private final List<Callable<?>> fixtures = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final JsonObject settings = new JsonObject();
     private List<List<Fault>> only = List.of();
     private @Nullable Path report;
+    private boolean verbose;
 
     public ScenarioBuilder(JavaCode<AutoCloseable> start) {
         this.start = start;
+    }
+
+    public ScenarioBuilder(List<String> command) {
+        if (command.isEmpty()) {
+            throw new CannotTestException("name the operator's program, as in ofCommand(\"bin/operator\")");
+        }
+        this.start = null;
+        settings.add("command", Json.array(command));
+        settings.add("env", new JsonObject());
+    }
+
+    public boolean startsProcess() {
+        return start == null;
+    }
+
+    public void variable(String name, String value) {
+        requireProcess("env");
+        if (name.equals("KUBECONFIG")) {
+            throw new CannotTestException("remove the variable KUBECONFIG: each run sets it to its own cluster");
+        }
+        variables.remove(name);
+        settings.getAsJsonObject("env").addProperty(name, value);
+    }
+
+    public void variable(String name, JavaCode<String> value) {
+        variable(name, ""); // so that the name is validated
+        variables.put(name, value);
+    }
+
+    private void requireProcess(String what) {
+        if (!startsProcess()) {
+            throw new CannotTestException(what + " needs an operator that is a process; begin with ofJar or ofCommand");
+        }
     }
 
     public static boolean isOption(String key) {
@@ -117,7 +161,16 @@ public final class ScenarioBuilder {
         if (VALUES.contains(key) && values.size() != 1) {
             throw new CannotTestException(key + " takes one value, but got " + values);
         }
+        if (List.of("network", "hostPorts", "webhookPort").contains(key)) {
+            requireProcess(key);
+        }
         switch (key) {
+            case "verbose" -> {
+                if (!values.get(0).matches("true|false")) {
+                    throw Settings.wrong(key, "true or false", new JsonPrimitive(values.get(0)));
+                }
+                verbose = Boolean.parseBoolean(values.get(0));
+            }
             case "only" -> only = values.stream().map(Fault::parse).toList();
             case "report" -> report = Path.of(values.get(0));
             case "faults" ->
@@ -143,8 +196,19 @@ public final class ScenarioBuilder {
         return only;
     }
 
+    public boolean verbose() {
+        return verbose;
+    }
+
     public Optional<Path> report() {
         return Optional.ofNullable(report);
+    }
+
+    private Launch readLaunch(Settings all) {
+        var test = new TestLaunch(List.copyOf(fixtures), Map.copyOf(variables));
+        return start == null
+                ? Launch.read(all, test)
+                : Launch.read(all, test, new JvmLaunch(start, new ConcurrentSkipListSet<>()));
     }
 
     public Scenario build() {
@@ -152,12 +216,16 @@ public final class ScenarioBuilder {
             throw new CannotTestException("there is no step; add one with apply or step");
         }
         JsonObject all = settings.deepCopy();
-        if (!all.has("parallel") && !Json.text(all, "apiServer").equals("real")) {
-            all.addProperty("parallel", PARALLEL);
+        if (startsProcess() && !fixtures.isEmpty() && !all.has("network")) {
+            all.addProperty("network", "host"); // fixtures listen there
         }
-        var inJvm = new JvmLaunch(start, List.copyOf(fixtures), new ConcurrentSkipListSet<>());
-        Scenario scenario = new ScenarioReader(all, Path.of(""), System.getenv())
-                .read(read -> Launch.read(read, inJvm), any -> List.copyOf(steps));
+        Launch launch = readLaunch(new Settings(all, Path.of(""), System.getenv()));
+        if (!all.has("parallel") && !Json.text(all, "apiServer").equals("real") && launch.sideBySide()) {
+            int processes = PROCESSES_PER_CPU * Runtime.getRuntime().availableProcessors();
+            all.addProperty("parallel", startsProcess() ? Math.min(PARALLEL, processes) : PARALLEL);
+        }
+        Scenario scenario =
+                new ScenarioReader(all, Path.of(""), System.getenv()).read(any -> launch, any -> List.copyOf(steps));
         scenario.requirePlaceFor(only);
         return scenario;
     }

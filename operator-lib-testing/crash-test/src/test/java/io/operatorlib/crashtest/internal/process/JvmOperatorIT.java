@@ -64,7 +64,6 @@ class JvmOperatorIT {
                     assertThat(run.kubeconfig()).exists();
                     return start.call(run);
                 },
-                List.of(),
                 warnings);
         var operator =
                 new JvmOperator(launch, code, folder, Files.readString(cluster.kubeconfig()), Duration.ofSeconds(1));
@@ -126,6 +125,21 @@ class JvmOperatorIT {
         var stopped = new AtomicBoolean();
         hang.complete(() -> stopped.set(true));
         await(stopped::get);
+    }
+
+    @Test
+    void atTheEndOfARunTheOperatorIsStoppedWhileItIsConnected() throws Exception {
+        var reply = new CompletableFuture<String>();
+        try (var operator = start(run -> {
+            KubeApi api = KubeApis.fromKubeconfig(run.kubeconfig());
+            create(api, "connected");
+            return () -> reply.complete(new KubeClient(api)
+                    .send(ApiRequest.of(ApiRequest.Method.GET, MAPS))
+                    .toString());
+        })) {
+            await(operator::ready);
+        }
+        assertThat(reply).isCompletedWithValueMatching(list -> list.contains("connected"));
     }
 
     @Test

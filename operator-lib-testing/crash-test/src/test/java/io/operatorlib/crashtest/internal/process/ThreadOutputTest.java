@@ -1,0 +1,63 @@
+package io.operatorlib.crashtest.internal.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated
+class ThreadOutputTest {
+    private final PrintStream original = System.out;
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream file = new ByteArrayOutputStream();
+    private final ExecutorService pool = Executors.newSingleThreadExecutor();
+
+    @BeforeEach
+    void replaceConsole() {
+        System.setOut(new PrintStream(console, true, UTF_8));
+    }
+
+    @AfterEach
+    void restore() {
+        System.setOut(original);
+        ThreadOutput.release();
+        pool.shutdown();
+    }
+
+    @Test
+    void onlyTheThreadsOfARunAreDivertedAndOnlyUntilTheEnd() throws Exception {
+        PrintStream before = System.out;
+        PrintStream stored;
+        try (var output = ThreadOutput.open(false)) {
+            stored = System.out;
+            output.divert(file);
+            pool.submit(() -> stored.println("operator")).get();
+            ThreadOutput.release();
+            stored.println("another test");
+        }
+        pool.submit(() -> stored.println("a later test")).get();
+
+        assertThat(file.toString(UTF_8).lines()).containsExactly("operator");
+        assertThat(console.toString(UTF_8).lines()).containsExactly("another test", "a later test");
+        assertThat(System.out).isSameAs(before);
+    }
+
+    @Test
+    void aVerboseSearchPrintsToBothAfterAnotherHasEnded() {
+        var first = ThreadOutput.open(false);
+        try (var second = ThreadOutput.open(true)) {
+            first.close();
+            second.divert(file);
+            System.out.print(1);
+        }
+        assertThat(file.toString(UTF_8)).isEqualTo("1");
+        assertThat(console.toString(UTF_8)).isEqualTo("1");
+    }
+}

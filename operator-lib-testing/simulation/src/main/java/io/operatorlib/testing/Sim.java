@@ -48,6 +48,9 @@ public final class Sim implements AutoCloseable {
     private final SimProcesses processes;
     private Supplier<String> description = () -> "";
 
+    /** Lines about a mistake that the cluster has seen, which come first when an awaited condition stays false. */
+    Supplier<String> knownCause = () -> "";
+
     private Sim(
             long seed, @Nullable SimThreads threads, Optional<InjectionPoint> point, @Nullable Consumer<String> sink) {
         this.seed = seed;
@@ -344,7 +347,9 @@ public final class Sim implements AutoCloseable {
         if (!kernel.runUntil(name, condition, atMost)) {
             String problem = "not true within " + atMost.toSeconds() + " s of simulated time: " + name;
             throw new SimulationFailure(
-                    Invariants.CONVERGES, problem + "\n" + description.get() + processes.describe(), null);
+                    Invariants.CONVERGES,
+                    problem + "\n" + knownCause.get() + description.get() + processes.describe(),
+                    null);
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.JSON;
 import io.operatorlib.Kind;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Operator;
@@ -26,6 +27,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.RoleUse;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Manifests;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.SimInstallation;
@@ -94,6 +96,8 @@ public final class SimCluster {
         this.reader = server.as(Caller.ADMIN);
         this.user = sim.client(server.as(SimCallers.USER));
         this.roleUse = server.roleUse(operator);
+        sim.knownCause =
+                () -> EscalationCheck.describe(this).map(text -> text + "\n").orElse("");
         ApiServerInternals.observeWrites(server, request -> {
             if (isByOperator(request)) {
                 mutations.add(request);
@@ -120,12 +124,7 @@ public final class SimCluster {
         }
         // each kind costs the garbage collector a thread, and Leases change all the time
         if (!creation.resource().equals("leases") && inUse.add(resource)) {
-            collected = server.served().stream()
-                    .filter(kind ->
-                            inUse.contains(kind.resource()) && kind.version().equals(kind.storageVersion()))
-                    .map(kind ->
-                            new KindRef(kind.group(), kind.version(), kind.kind(), kind.plural(), kind.namespaced()))
-                    .toList();
+            collected = listKinds(kind -> inUse.contains(kind.resource()));
         }
     }
 
@@ -238,7 +237,8 @@ public final class SimCluster {
 
     /**
      * Starts the garbage collector, unless it runs already. It deletes objects whose owners are gone, and serves the
-     * propagation policies {@code Foreground} and {@code Orphan}. Without it, children outlive their owners.
+     * propagation policies {@code Foreground} and {@code Orphan}. It also empties and removes deleted Namespaces.
+     * Without it, children outlive their owners, and a deleted Namespace stays.
      *
      * <pre>{@code
      * scenario.setup((sim, cluster, choice) -> cluster.collectGarbage())
@@ -250,8 +250,21 @@ public final class SimCluster {
             program(
                     "garbage-collector",
                     SimCallers.GARBAGE_COLLECTOR,
-                    ports -> new GarbageCollector(ports.kubeApi(), ports.scheduler(), () -> collected).run());
+                    ports -> new GarbageCollector(ports.kubeApi(), ports.scheduler(), () -> collected)
+                            .deletingNamespaces(this::listKindsWithObjects)
+                            .run());
         }
+    }
+
+    private List<KindRef> listKindsWithObjects() {
+        return listKinds(kind -> !ApiServerInternals.list(server, kind).isEmpty());
+    }
+
+    private List<KindRef> listKinds(Predicate<ServedKind> wanted) {
+        return server.served().stream()
+                .filter(kind -> kind.version().equals(kind.storageVersion()) && wanted.test(kind))
+                .map(kind -> new KindRef(kind.group(), kind.version(), kind.kind(), kind.plural(), kind.namespaced()))
+                .toList();
     }
 
     /** Which permissions the operator has used, and which it lacked. */

@@ -307,7 +307,7 @@ public final class ApiServer {
 
     /** Starts to record which permissions a caller uses. */
     public RoleUse roleUse(Caller caller) {
-        var use = new RoleUse(rbac, caller);
+        var use = new RoleUse(store, rbac, caller);
         observe(use::note);
         return use;
     }

@@ -6,7 +6,10 @@ import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
+import io.operatorlib.testing.apiserver.internal.verbs.BuiltInRoles;
+import io.operatorlib.testing.apiserver.internal.verbs.Escalations;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +29,16 @@ public final class ApiServerInternals {
     /** Sets whether the UID of a new object follows from its kind, its name, and the number of its predecessors. */
     public static void deriveUids(ApiServer server, boolean derive) {
         server.verbs.deriveUids(derive);
+    }
+
+    /** The first write of a user that was refused as a privilege escalation. */
+    public static Optional<Escalations.Refusal> findEscalation(ApiServer server, String user) {
+        return server.verbs.escalations().findRefusal(user);
+    }
+
+    /** Copies of the default roles that the server knows, but does not store. */
+    public static List<JsonObject> builtInRoles() {
+        return BuiltInRoles.all().stream().map(JsonObject::deepCopy).toList();
     }
 
     /** The stored objects of a kind, which must not be modified. */

@@ -2,6 +2,9 @@ package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.store.Store;
+import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac.Attributes;
 import java.util.ArrayList;
@@ -20,13 +23,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * counted. Thread-safe.
  */
 public final class RoleUse {
+    private final Store store;
     private final Rbac rbac;
+    private final Caller caller;
     private final Caller alone;
     private final Set<Attributes> granted = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> tried = new ConcurrentHashMap<>(); // the verbs, by resource
     private final List<LoggedRequest> forbidden = new CopyOnWriteArrayList<>();
 
-    RoleUse(Rbac rbac, Caller caller) {
+    RoleUse(Store store, Rbac rbac, Caller caller) {
+        this.store = store;
+        this.caller = caller;
         this.rbac = rbac;
         this.alone = new Caller(caller.name(), List.of());
     }
@@ -37,7 +44,7 @@ public final class RoleUse {
             return;
         }
         verbs(request.qualifiedResource()).add(request.verb());
-        if (request.status() == 403) {
+        if (request.status() == 403 && !isRefusedByNamespace(request)) {
             forbidden.add(request);
             return;
         }
@@ -47,17 +54,29 @@ public final class RoleUse {
         }
     }
 
+    /** Whether the roles allow a write, but its namespace is being deleted. That refusal has the status 403, too. */
+    private boolean isRefusedByNamespace(LoggedRequest request) {
+        Stored namespace = store.get("namespaces", request.namespace());
+        return namespace != null
+                && Meta.terminating(namespace.json())
+                && rbac.allows(caller, toAttributes(request, request.verb()));
+    }
+
     private void use(LoggedRequest request, String verb) {
+        granted.add(toAttributes(request, verb));
+    }
+
+    private static Attributes toAttributes(LoggedRequest request, String verb) {
         String name = verb.equals("create") ? "" : request.name();
         String resource =
                 request.subresource().isEmpty() ? request.resource() : request.resource() + "/" + request.subresource();
-        granted.add(new Attributes(verb, request.group(), resource, request.namespace(), name, ""));
+        return new Attributes(verb, request.group(), resource, request.namespace(), name, "");
     }
 
     /**
      * The forbidden requests, in order. A watch does not count if the caller reads the objects of its kind only one by one: that is
      * how {@code Controller.reads} finds out that it has to poll. Nor does a write of a core Event that the caller may
-     * send to {@code events.k8s.io} instead, as the library then does.
+     * send to {@code events.k8s.io} instead, as the library then does. Nor does a creation in a namespace that is being deleted.
      */
     public List<LoggedRequest> forbidden() {
         return forbidden.stream().filter(request -> !isDispensable(request)).toList();

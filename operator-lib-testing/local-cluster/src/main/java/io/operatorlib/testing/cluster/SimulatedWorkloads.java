@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /**
  * Stand-ins for the controllers of Deployments, ReplicaSets, StatefulSets and Jobs in a simulated cluster, with the garbage
- * collector. They create ReplicaSets and pods, and roll them out as Kubernetes does. No container runs: two seconds after its
+ * collector and the deletion of Namespaces. They create ReplicaSets and pods, and roll them out as Kubernetes does. No container runs: two seconds after its
  * creation a pod is ready, or has succeeded if its restart policy is not {@code Always}.
  *
  * <pre>{@code

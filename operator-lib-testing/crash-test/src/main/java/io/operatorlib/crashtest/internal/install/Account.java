@@ -8,6 +8,8 @@ import io.operatorlib.crashtest.internal.cluster.ClusterClient;
 import io.operatorlib.crashtest.internal.scenario.Installation;
 import io.operatorlib.crashtest.internal.scenario.Manifest;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -27,6 +29,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 public final class Account {
     /** Longer than any run. */
     private static final Duration TOKEN_LIFETIME = Duration.ofDays(30);
+
+    private static final String RBAC = "rbac.authorization.k8s.io";
 
     private final ClusterClient cluster;
     private final Installation installation;
@@ -71,6 +75,33 @@ public final class Account {
         }
         if (status == 403 && !missing.contains(describe(call)) && !allows(call)) {
             missing.add(describe(call));
+        } else if (status == 403 && call.group().equals(RBAC) && !missing.contains(describe(call))) {
+            noteEscalation(call);
+        }
+    }
+
+    /** Notes a role or a binding that an administrator could have written. The proxy keeps no replies, so a dry run asks. */
+    private void noteEscalation(Call call) {
+        if (!Set.of("create", "update", "patch").contains(call.verb())) {
+            return;
+        }
+        JsonObject object;
+        try {
+            object = cluster.sendWithRetries(call.request().with("dryRun", "All"));
+        } catch (ApiException e) {
+            return; // refused for another reason, such as a namespace that is being deleted
+        }
+        boolean binding = object.has("roleRef");
+        String plural = binding ? KindRef.pluralOf(Json.text(object, "roleRef", "kind")) : call.resource();
+        String name = binding ? Json.text(object, "roleRef", "name") : call.name();
+        var exemption =
+                new Call(binding ? "bind" : "escalate", RBAC, "v1", plural, "", call.namespace(), name, call.request());
+        var creation =
+                new Call("create", RBAC, "v1", call.resource(), "", call.namespace(), call.name(), call.request());
+        if (Json.resourceVersion(object).isEmpty() && !allows(creation)) {
+            missing.add(describe(creation)); // an apply that creates the object needs it too
+        } else if (!allows(exemption)) {
+            missing.add((describe(exemption) + " " + name).strip());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.crashtest.internal.install;
 
-import com.google.common.io.Resources;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.crashtest.internal.cluster.ClusterClient;
@@ -8,11 +7,9 @@ import io.operatorlib.crashtest.internal.scenario.Installation;
 import io.operatorlib.crashtest.internal.scenario.Manifest;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
-import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +23,7 @@ record DefaultRoles(ClusterClient cluster) {
     /** A role reaches {@code admin} through {@code view} and {@code edit}. */
     private static final int AGGREGATION_DEPTH = 3;
 
-    void complete(Installation installation) throws IOException {
+    void complete(Installation installation) {
         List<Manifest> all = Stream.concat(installation.shipped().stream(), installation.setup().stream())
                 .toList();
         Set<String> bound = all.stream()
@@ -36,12 +33,16 @@ record DefaultRoles(ClusterClient cluster) {
         all.stream()
                 .filter(each -> each.kind().endsWith("Role") && !each.object().has("aggregationRule"))
                 .forEach(each -> bound.remove(each.name()));
-        if (bound.isEmpty() || installation.operator() == null) {
+        // without aggregation a real server's "edit" is empty, and any operator could bind it
+        boolean binds = all.stream()
+                .flatMap(each -> Json.objects(each.object(), "rules").stream())
+                .anyMatch(rule -> Json.list(rule, "apiGroups").stream()
+                        .map(Json::text)
+                        .anyMatch("rbac.authorization.k8s.io"::equals));
+        if ((bound.isEmpty() && !binds) || installation.operator() == null) {
             return;
         }
-        String roles = Resources.toString(
-                Resources.getResource(DefaultRoles.class, "default-roles.yaml"), StandardCharsets.UTF_8);
-        YamlReader.KUBECTL.objects(roles).forEach(cluster::ensure);
+        ApiServerInternals.builtInRoles().forEach(cluster::ensure);
         for (int pass = 0; pass < AGGREGATION_DEPTH; pass++) {
             List<JsonObject> stored = Json.objects(cluster.get(CLUSTER_ROLES), "items");
             stored.stream().filter(role -> role.has("aggregationRule")).forEach(role -> aggregate(role, stored));

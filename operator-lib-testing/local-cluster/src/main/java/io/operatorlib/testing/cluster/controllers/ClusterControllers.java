@@ -5,9 +5,11 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.internal.gc.GarbageCollector;
+import io.operatorlib.testing.internal.gc.NamespaceEmptier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * have no entry in {@code metadata.finalizers}: they empty a namespace, and report the pods of a workload during a foreground deletion.
  */
 public final class ClusterControllers {
+    /** Between two looks into a deleted namespace: short, because a test waits in real time. */
+    private static final Duration NAMESPACE_TURN = Duration.ofMillis(300);
+
     private final RunningOperator reconcilers;
     private final GarbageCollector collector;
     private final Scheduler.Task collecting;
@@ -53,7 +58,7 @@ public final class ClusterControllers {
 
     /** Starts all of them; returns at once. */
     public static ClusterControllers start(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
-        var emptier = new NamespaceEmptier(kubeApi, scheduler, around.kinds());
+        var emptier = new NamespaceEmptier(new KubeClient(kubeApi), scheduler, around.kinds(), NAMESPACE_TURN);
         var namespaces = new Namespaces(emptier, around.caPem());
         var operator = Operator.named("kube-controller-manager")
                 .controller(namespaces.controller())
@@ -81,7 +86,7 @@ public final class ClusterControllers {
         var operator = withStorage(Operator.named("kube-controller-manager"), around);
         return new ClusterControllers(
                 operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
-                new GarbageCollector(kubeApi, scheduler, around.kinds()),
+                new GarbageCollector(kubeApi, scheduler, around.kinds()).deletingNamespaces(around.kinds()),
                 null,
                 scheduler);
     }
@@ -127,7 +132,7 @@ public final class ClusterControllers {
                 .controller(new StatefulSets().controller().workers(1))
                 .controller(new Jobs().controller().workers(1))
                 .controller(PretendedPods.controller(fails).workers(1))
-                .start(OperatorEnvironment.of(kubeApi, scheduler));
+                .start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
     }
 
     /** Stops all of them, in that time at the most. */

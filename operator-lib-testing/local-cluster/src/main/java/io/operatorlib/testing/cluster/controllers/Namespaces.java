@@ -13,6 +13,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.testing.internal.gc.NamespaceEmptier;
 import java.util.Map;
 import java.util.Set;
 

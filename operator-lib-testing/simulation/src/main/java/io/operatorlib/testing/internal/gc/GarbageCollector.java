@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,9 @@ public final class GarbageCollector {
     /** How late, at the most, a new kind is followed, and what failed is tried again. */
     private static final Duration TURN = Duration.ofSeconds(1);
 
+    /** Between two looks into a deleted namespace: long enough for an operator to see it terminate. */
+    private static final Duration NAMESPACE_TURN = Duration.ofSeconds(2);
+
     private static final KindRef CRDS =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
 
@@ -77,6 +81,8 @@ public final class GarbageCollector {
     /** Whether another look at the objects can find something to do. */
     private boolean unsettled;
 
+    private @Nullable NamespaceEmptier emptier;
+
     private volatile boolean stopped;
 
     /** @param kinds the kinds that are to be collected now */
@@ -85,6 +91,17 @@ public final class GarbageCollector {
         this.scheduler = scheduler;
         this.kinds = kinds;
         this.gate = scheduler.gate();
+    }
+
+    /**
+     * Lets this collector finish the deletion of namespaces, too. It watches them anyway, so that takes no thread and no request
+     * until one is deleted. Call it before {@link #run}.
+     *
+     * @param contents the kinds that a namespace may contain
+     */
+    public GarbageCollector deletingNamespaces(Supplier<List<KindRef>> contents) {
+        emptier = new NamespaceEmptier(client, scheduler, contents, NAMESPACE_TURN);
+        return this;
     }
 
     /** Ends {@link #run}. */
@@ -115,6 +132,9 @@ public final class GarbageCollector {
             Thread.currentThread().interrupt();
         } finally {
             informers.values().forEach(Informer::stop);
+            if (emptier != null) {
+                emptier.stop();
+            }
         }
     }
 
@@ -153,7 +173,14 @@ public final class GarbageCollector {
     private void take(KindRef kind, Change change) {
         StoredObject after = change.after();
         if (after != null) {
-            objects.put(after.uid(), OwnedObject.of(kind, after.json()));
+            var object = OwnedObject.of(kind, after.json());
+            objects.put(after.uid(), object);
+            if (emptier != null
+                    && object.deleting()
+                    && kind.group().isEmpty()
+                    && kind.kind().equals("Namespace")) {
+                emptier.startLater(object.key().name(), object.uid());
+            }
         } else {
             String uid = Objects.requireNonNull(change.before()).uid();
             objects.remove(uid);

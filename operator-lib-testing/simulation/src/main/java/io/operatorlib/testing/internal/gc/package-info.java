@@ -1,4 +1,4 @@
-/** The garbage collector of simulated and local clusters. */
+/** The garbage collector and the deletion of namespaces, for simulated and local clusters. */
 @NullMarked
 package io.operatorlib.testing.internal.gc;
 

@@ -11,7 +11,11 @@ import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Authorization by the stored roles and bindings. Requests that no rule allows are denied. */
 public final class Rbac {
@@ -48,58 +52,92 @@ public final class Rbac {
     /** All rules that apply to the caller in a namespace, or cluster-wide if the namespace is empty. */
     List<JsonObject> rules(Caller caller, String namespace) {
         var rules = new ArrayList<JsonObject>();
-        store.list("clusterrolebindings" + GROUP, "")
-                .objects()
-                .values()
-                .forEach(binding -> addRules(caller, binding.json(), "", rules));
-        if (!namespace.isEmpty()) {
-            store.list("rolebindings" + GROUP, namespace + "/")
-                    .objects()
-                    .values()
-                    .forEach(binding -> addRules(caller, binding.json(), namespace, rules));
-        }
+        bindings(caller, namespace).forEach(binding -> findRules(binding).ifPresent(rules::addAll));
         return rules;
     }
 
-    /** All rules that apply to the caller in any namespace. */
+    /** All rules of stored roles that apply to the caller in any namespace. */
     public List<JsonObject> rules(Caller caller) {
-        List<JsonObject> rules = rules(caller, "");
-        store.list("rolebindings" + GROUP, "")
-                .objects()
-                .values()
-                .forEach(binding ->
-                        addRules(caller, binding.json(), Json.string(Meta.of(binding.json()), "namespace"), rules));
+        List<JsonObject> bindings = bindings(caller, "");
+        addBindings(caller, "rolebindings", "", bindings);
+        return bindings.stream()
+                .flatMap(binding -> findStoredRole(binding).stream())
+                .flatMap(role -> aggregate(role, new HashSet<>()).stream())
+                .toList();
+    }
+
+    /** The caller's bindings that apply in a namespace, or cluster-wide if the namespace is empty. */
+    List<JsonObject> bindings(Caller caller, String namespace) {
+        var bindings = new ArrayList<JsonObject>();
+        addBindings(caller, "clusterrolebindings", "", bindings);
+        if (!namespace.isEmpty()) {
+            addBindings(caller, "rolebindings", namespace + "/", bindings);
+        }
+        return bindings;
+    }
+
+    private void addBindings(Caller caller, String plural, String prefix, List<JsonObject> bindings) {
+        for (Stored stored : store.list(plural + GROUP, prefix).objects().values()) {
+            JsonObject binding = stored.json();
+            for (JsonElement subject : Json.array(binding, "subjects")) {
+                if (is(caller, subject.getAsJsonObject(), Meta.namespace(binding))) {
+                    bindings.add(binding);
+                    break;
+                }
+            }
+        }
+    }
+
+    /** The rules that a binding grants; empty if its role is neither stored nor built in. */
+    Optional<List<JsonObject>> findRules(JsonObject binding) {
+        return findStoredRole(binding)
+                .or(() -> BuiltInRoles.all().stream()
+                        .filter(role -> Meta.name(role).equals(roleName(binding))
+                                && Meta.namespace(role)
+                                        .equals(bindsClusterRole(binding) ? "" : Meta.namespace(binding)))
+                        .findFirst())
+                .map(role ->
+                        role.has("aggregationRule") ? aggregate(role, new HashSet<>()) : Json.objects(role, "rules"));
+    }
+
+    private Optional<JsonObject> findStoredRole(JsonObject binding) {
+        return Optional.ofNullable(
+                        bindsClusterRole(binding)
+                                ? store.get("clusterroles" + GROUP, roleName(binding))
+                                : store.get("roles" + GROUP, Meta.namespace(binding) + "/" + roleName(binding)))
+                .map(Stored::json);
+    }
+
+    static String roleName(JsonObject binding) {
+        return Json.string(Json.object(binding, "roleRef"), "name");
+    }
+
+    static boolean bindsClusterRole(JsonObject binding) {
+        return Json.string(Json.object(binding, "roleRef"), "kind").equals("ClusterRole");
+    }
+
+    /** The rules of a role and of all that it aggregates. In Kubernetes a controller copies them into the role. */
+    private List<JsonObject> aggregate(JsonObject role, Set<String> visited) {
+        if (!visited.add(Meta.name(role))) {
+            return List.of();
+        }
+        var rules = new ArrayList<>(Json.objects(role, "rules"));
+        for (JsonObject selector : aggregationSelectors(role)) {
+            var wanted = LabelSelector.of(selector);
+            var stored = store.list("clusterroles" + GROUP, "").objects();
+            Stream.concat(
+                            stored.values().stream().map(Stored::json),
+                            BuiltInRoles.all().stream()
+                                    .filter(other ->
+                                            Meta.namespace(other).isEmpty() && !stored.containsKey(Meta.name(other))))
+                    .filter(other -> wanted.matches(other))
+                    .forEach(other -> rules.addAll(aggregate(other, visited)));
+        }
         return rules;
     }
 
-    private void addRules(Caller caller, JsonObject binding, String namespace, List<JsonObject> rules) {
-        boolean bound = false;
-        for (JsonElement subject : Json.array(binding, "subjects")) {
-            bound |= is(caller, subject.getAsJsonObject(), namespace);
-        }
-        if (!bound) {
-            return;
-        }
-        JsonObject role = Json.object(binding, "roleRef");
-        String name = Json.string(role, "name");
-        Stored found = Json.string(role, "kind").equals("ClusterRole")
-                ? store.get("clusterroles" + GROUP, name)
-                : store.get("roles" + GROUP, namespace + "/" + name);
-        if (found == null) {
-            return;
-        }
-        addRules(found.json(), rules);
-    }
-
-    private void addRules(JsonObject role, List<JsonObject> rules) {
-        Json.array(role, "rules").forEach(rule -> rules.add(rule.getAsJsonObject()));
-        for (JsonElement selector : Json.array(Json.object(role, "aggregationRule"), "clusterRoleSelectors")) {
-            var wanted = LabelSelector.of(selector.getAsJsonObject());
-            store.list("clusterroles" + GROUP, "").objects().values().stream()
-                    .filter(other -> wanted.matches(other.json()))
-                    .forEach(other ->
-                            Json.array(other.json(), "rules").forEach(rule -> rules.add(rule.getAsJsonObject())));
-        }
+    static List<JsonObject> aggregationSelectors(JsonObject role) {
+        return Json.objects(Json.object(role, "aggregationRule"), "clusterRoleSelectors");
     }
 
     private static boolean is(Caller caller, JsonObject subject, String namespace) {
@@ -141,7 +179,7 @@ public final class Rbac {
                 || (slash > 0 && resources.contains("*" + attributes.resource().substring(slash)));
         return resource
                 && (groups.contains("*") || groups.contains(attributes.group()))
-                && (names.isEmpty() || (!attributes.name().isEmpty() && names.contains(attributes.name())));
+                && (names.isEmpty() || names.contains(attributes.name()));
     }
 
     /** Throws Kubernetes' Forbidden error if the request is not allowed. */

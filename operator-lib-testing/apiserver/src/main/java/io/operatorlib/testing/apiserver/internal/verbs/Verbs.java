@@ -9,6 +9,7 @@ import io.operatorlib.testing.apiserver.Webhooks;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.store.Store;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,6 +29,7 @@ public final class Verbs {
     private final PodSubresources pods;
     private final Tokens tokens;
     private final Reviews reviews;
+    private final Escalations escalations;
 
     public Verbs(Scheduler scheduler, Store store, Kinds kinds, Rbac rbac, Supplier<Webhooks> webhooks) {
         this.store = store;
@@ -39,17 +41,25 @@ public final class Verbs {
         reads = new Reads(store);
         watches = new Watches(store, scheduler);
         writes = new Writes(
-                store, reads, identities, new Strategies(store, identities), ownership, definitions, admission);
+                store,
+                reads,
+                identities,
+                new Strategies(store, identities),
+                ownership,
+                definitions,
+                admission,
+                (next, before) -> {});
         patches = new Patches(store, writes, ownership);
         deletion = new Deletion(store, reads, identities, definitions);
         scales = new Scales(reads, writes);
         pods = new PodSubresources(store, reads, writes, deletion, identities);
         tokens = new Tokens(scheduler, store, reads);
         reviews = new Reviews(rbac, ownership, tokens::caller);
+        escalations = new Escalations(rbac);
     }
 
-    /** The same for one request, about which admission webhooks are asked. */
-    private Verbs(Verbs all, Admission admission) {
+    /** The same for one request, about which admission webhooks and a guard are asked. */
+    private Verbs(Verbs all, Admission admission, BiConsumer<JsonObject, JsonObject> guard) {
         store = all.store;
         webhooks = all.webhooks;
         this.admission = admission;
@@ -57,13 +67,14 @@ public final class Verbs {
         ownership = all.ownership;
         reads = all.reads;
         watches = all.watches;
-        writes = all.writes.admitting(admission);
+        writes = all.writes.admitting(admission, guard);
         patches = new Patches(store, writes, ownership);
         deletion = all.deletion;
         scales = new Scales(reads, writes);
         pods = new PodSubresources(store, reads, writes, deletion, identities);
         tokens = all.tokens;
         reviews = all.reviews;
+        escalations = all.escalations;
     }
 
     /** Sets whether UIDs follow from names, so that they are the same in two runs. */
@@ -79,6 +90,10 @@ public final class Verbs {
         return watches;
     }
 
+    public Escalations escalations() {
+        return escalations;
+    }
+
     public Tokens tokens() {
         return tokens;
     }
@@ -88,10 +103,13 @@ public final class Verbs {
             return reviews.create(caller, call, kind);
         }
         Admission asked = Admission.of(store, webhooks, caller, call, kind);
-        if (asked == Admission.NONE) {
+        boolean grants = Escalations.concerns(caller, call);
+        if (asked == Admission.NONE && !grants) {
             return dispatchVerb(caller, call, kind);
         }
-        Reply reply = new Verbs(this, asked).dispatchVerb(caller, call, kind);
+        BiConsumer<JsonObject, JsonObject> guard =
+                grants ? (next, before) -> escalations.check(caller, call, next, before) : (next, before) -> {};
+        Reply reply = new Verbs(this, asked, guard).dispatchVerb(caller, call, kind);
         return asked.warnings().isEmpty()
                 ? reply
                 : reply.warning(Stream.concat(reply.warnings().stream(), asked.warnings().stream())

@@ -16,6 +16,7 @@ import io.operatorlib.testing.apiserver.internal.store.Stored;
 import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ final class Writes {
     private final ChangeListener listener;
     private final Admission admission;
 
+    /** Gets the next and the present state of an object, and throws if the caller may not make that change. */
+    private final BiConsumer<JsonObject, JsonObject> guard;
+
     Writes(
             Store store,
             Reads reads,
@@ -39,7 +43,8 @@ final class Writes {
             Strategies strategies,
             Ownership ownership,
             ChangeListener listener,
-            Admission admission) {
+            Admission admission,
+            BiConsumer<JsonObject, JsonObject> guard) {
         this.store = store;
         this.reads = reads;
         this.identities = identities;
@@ -47,11 +52,12 @@ final class Writes {
         this.ownership = ownership;
         this.listener = listener;
         this.admission = admission;
+        this.guard = guard;
     }
 
-    /** The same for one request, about which admission webhooks are asked. */
-    Writes admitting(Admission other) {
-        return new Writes(store, reads, identities, strategies, ownership, listener, other);
+    /** The same for one request, about which admission webhooks and a guard are asked. */
+    Writes admitting(Admission other, BiConsumer<JsonObject, JsonObject> otherGuard) {
+        return new Writes(store, reads, identities, strategies, ownership, listener, other, otherGuard);
     }
 
     Reply create(Caller caller, Call call, ServedKind kind) {
@@ -105,6 +111,7 @@ final class Writes {
 
     private void admit(ServedKind kind, JsonObject object) {
         strategies.admitNamespace(kind, object);
+        guard.accept(object, new JsonObject());
         refuse(kind, object, kind.rules().create(object));
     }
 
@@ -163,6 +170,7 @@ final class Writes {
         JsonObject complete = kind.rules().defaulted(Meta.kept(wanted, before));
         JsonObject owned = admission.mutated(ownership.track(kind, before, complete, writer), before);
         JsonObject next = strategies.updated(kind, call.subresource(), owned, before);
+        guard.accept(next, before);
         List<Cause> causes = switch (call.subresource()) {
             case "status" -> kind.rules().updateStatus(next, before);
             // a binding may change fields that an update may not

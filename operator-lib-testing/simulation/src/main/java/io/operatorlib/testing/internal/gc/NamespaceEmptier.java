@@ -1,7 +1,8 @@
-package io.operatorlib.testing.cluster.controllers;
+package io.operatorlib.testing.internal.gc;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -27,41 +28,52 @@ import org.slf4j.LoggerFactory;
  * Empties namespaces. A task for each waits until its objects are gone: to the engine, a reconciler that repeats this action
  * would be a hot loop.
  */
-final class NamespaceEmptier {
+public final class NamespaceEmptier {
     private static final KindRef NAMESPACES = new KindRef("", "v1", "Namespace", "namespaces", false);
+
+    private static final KindRef PODS = new KindRef("", "v1", "Pod", "pods", true);
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceEmptier.class);
 
-    /** How often a namespace is listed while its objects wait for finalizers and grace periods. */
-    private static final Duration INTERVAL = Duration.ofMillis(300);
+    private static final String CLAIM_PROTECTION = "kubernetes.io/pvc-protection";
 
     private final Set<String> awaitedUids = ConcurrentHashMap.newKeySet();
     private final Scheduler scheduler;
     private final KubeClient client;
     private final Supplier<List<KindRef>> kinds;
+    private final Duration interval;
     private volatile boolean stopped;
 
-    NamespaceEmptier(KubeApi kubeApi, Scheduler scheduler, Supplier<List<KindRef>> kinds) {
+    /** @param interval how often a namespace is listed while its objects wait for finalizers and grace periods */
+    public NamespaceEmptier(KubeClient client, Scheduler scheduler, Supplier<List<KindRef>> kinds, Duration interval) {
+        this.interval = interval;
         this.scheduler = scheduler;
-        this.client = new KubeClient(kubeApi);
+        this.client = client;
         this.kinds = kinds;
     }
 
     /** Begins to empty a namespace that is being deleted. */
-    void start(String namespace, String uid) {
-        if (!empty(namespace, uid) && awaitedUids.add(uid)) {
+    public void start(String namespace, String uid) {
+        if (!empty(namespace, uid)) {
+            startLater(namespace, uid);
+        }
+    }
+
+    /** The same after one interval, without a request in this thread. */
+    void startLater(String namespace, String uid) {
+        if (awaitedUids.add(uid)) {
             scheduler.fork("empty-" + namespace, () -> repeat(namespace, uid));
         }
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 
     private void repeat(String namespace, String uid) {
         try {
             do {
-                scheduler.sleep(INTERVAL);
+                scheduler.sleep(interval);
             } while (!stopped && !tryToEmpty(namespace, uid));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -82,7 +94,7 @@ final class NamespaceEmptier {
     /** Deletes the objects that are not being deleted yet; removes the namespace's own finalizer when there are none. */
     private boolean empty(String namespace, String uid) {
         if (client.find(NAMESPACES, new ResourceKey("", namespace))
-                .filter(live -> Json.uid(live).equals(uid))
+                .filter(live -> Json.uid(live).equals(uid) && Json.deleting(live))
                 .isEmpty()) {
             return true;
         }
@@ -108,6 +120,8 @@ final class NamespaceEmptier {
             for (JsonObject object : objects) {
                 if (Json.text(object, "metadata", "deletionTimestamp").isEmpty()) {
                     client.delete(kind, Json.key(object), DeleteOptions.DEFAULT.uid(Json.uid(object)));
+                } else if (kind.plural().equals("persistentvolumeclaims")) {
+                    release(kind, object);
                 }
             }
         } catch (ApiException e) {
@@ -116,6 +130,19 @@ final class NamespaceEmptier {
             }
         }
         return objects.isEmpty();
+    }
+
+    /** Ends the protection of a claim when the pods are gone. A simulation may lack the controller that does so. */
+    private void release(KindRef kind, JsonObject claim) {
+        JsonObject next = claim.deepCopy();
+        if (Json.at(next, "metadata", "finalizers") instanceof JsonArray finalizers
+                && finalizers.remove(new JsonPrimitive(CLAIM_PROTECTION))) {
+            var pods = new ArrayList<JsonObject>();
+            client.list(ListQuery.all(PODS).in(Json.key(claim).namespace()), pods::add);
+            if (pods.isEmpty()) {
+                client.replace(kind, Json.key(claim), next, "kube-controller-manager");
+            }
+        }
     }
 
     private void finish(String name) {

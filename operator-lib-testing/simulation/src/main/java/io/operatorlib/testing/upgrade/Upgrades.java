@@ -46,7 +46,8 @@ public final class Upgrades {
 
     /**
      * Starts the scenario's operator on recorded objects. Fails if it restarts a workload, deletes an object, runs a Job, changes
-     * a value of a Secret, cannot install a CRD, or does not reconcile a recorded resource.
+     * a value of a Secret, separates a StatefulSet from its claims or a Service from its pods,
+     * cannot install a CRD, or does not reconcile a recorded resource.
      *
      * @param records a file of {@link #record}, or a folder whose YAML files are all tested
      * @param expected intended disruptions as the failure names them, such as {@code "restarted Deployment default/web:

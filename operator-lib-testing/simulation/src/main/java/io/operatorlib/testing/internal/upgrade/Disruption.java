@@ -16,7 +16,8 @@ public record Disruption(Kind kind, String object, String field, String detail) 
         DELETED,
         REPEATED,
         CHANGED,
-        REFUSED;
+        REFUSED,
+        DISCONNECTED;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);

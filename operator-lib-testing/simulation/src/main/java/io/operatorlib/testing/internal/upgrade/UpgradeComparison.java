@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * Compares the objects that a release has left with what the next release makes of them.
  *
- * <p><b>Guarantees.</b> Objects are followed by their UIDs. A change counts even if it is taken back. Pods that Kubernetes
+ * <p><b>Guarantees.</b> Objects are followed by their UIDs, and a replaced workload by its name.
+ * A change counts even if it is taken back. Pods that Kubernetes
  * replaces because of a reported disruption are not reported again.
  *
  * <p><b>Limits.</b> A refused CRD is not visible in objects: the caller adds it.
@@ -31,6 +32,8 @@ public final class UpgradeComparison {
 
     private static final Set<String> WORKLOADS =
             Set.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController");
+
+    private static final String RECREATED = "it was deleted and created again";
 
     private final Map<String, JsonObject> old = new LinkedHashMap<>();
     private final Map<String, JsonObject> created = new LinkedHashMap<>();
@@ -44,7 +47,7 @@ public final class UpgradeComparison {
     }
 
     /**
-     * The disruptions, ordered by their keys. Every object needs its {@code kind} and its UID.
+     * The disruptions, ordered by their keys, with {@link Disconnections} first. Every object needs its {@code kind} and its UID.
      *
      * @param before all objects when the old release had stopped
      * @param changes the states of objects in between, oldest first, as watches report them
@@ -62,7 +65,8 @@ public final class UpgradeComparison {
         comparison.disrupted.addAll(gone.keySet());
         gone.values().forEach(comparison::checkDeletion);
         comparison.created.values().forEach(comparison::checkCreation);
-        return List.copyOf(comparison.found.values());
+        return Stream.concat(Disconnections.find(before, after).stream(), comparison.found.values().stream())
+                .toList();
     }
 
     /** An object's name in reports, such as {@code Secret default/login}. */
@@ -85,15 +89,37 @@ public final class UpgradeComparison {
             fields.keySet().removeIf(field -> !field.endsWith(".image"));
             add(Kind.RESTARTED, before, fields);
         } else if (isWorkload(before)) {
-            add(Kind.RESTARTED, before, FieldChanges.between(secrets, before, now, "spec", "template"));
-            if (Json.number(1, now, "spec", "replicas") < Json.number(1, before, "spec", "replicas")) {
-                add(Kind.RESTARTED, before, FieldChanges.between(secrets, before, now, "spec", "replicas"));
-            }
+            add(Kind.RESTARTED, before, findRestarts(before, now));
         }
     }
 
+    private Map<String, String> findRestarts(JsonObject before, JsonObject now) {
+        var fields = FieldChanges.between(secrets, before, now, "spec", "template");
+        if (Json.number(1, now, "spec", "replicas") < Json.number(1, before, "spec", "replicas")) {
+            fields.putAll(FieldChanges.between(secrets, before, now, "spec", "replicas"));
+        }
+        return fields;
+    }
+
+    private void checkReplacement(JsonObject before, JsonObject now) {
+        var restarts = findRestarts(before, now);
+        if (!Json.equal(Json.at(before, "spec", "selector"), Json.at(now, "spec", "selector"))) {
+            // another selector means other labels and new pods, which a test accepts with the replacement
+            restarts.keySet().removeIf(field -> field.startsWith("spec.template.metadata.labels."));
+        }
+        add(Kind.RESTARTED, before, restarts);
+        var others = FieldChanges.between(secrets, before, now, "spec").keySet();
+        others.removeAll(restarts.keySet());
+        add(
+                Kind.DELETED,
+                before,
+                Map.of(
+                        "metadata.uid",
+                        RECREATED + (others.isEmpty() ? "" : ", with changes in " + String.join(", ", others))));
+    }
+
     /** Also a child of another project's kind that has a pod template. */
-    private static boolean isWorkload(JsonObject object) {
+    static boolean isWorkload(JsonObject object) {
         return WORKLOADS.contains(kind(object))
                 ? !isRevision(object)
                 : !kind(object).equals("Job")
@@ -136,8 +162,10 @@ public final class UpgradeComparison {
                                     + successor
                                             .map(now -> ", and " + title(now) + " is new")
                                             .orElse("")));
+        } else if (isWorkload(before)) {
+            checkReplacement(before, successor.get());
         } else if (!kind(before).equals("Job")) {
-            add(Kind.DELETED, before, Map.of("metadata.uid", "it was deleted and created again"));
+            add(Kind.DELETED, before, Map.of("metadata.uid", RECREATED));
             if (kind(before).equals("Secret")) {
                 checkValues(before, successor.get());
             }
@@ -145,7 +173,7 @@ public final class UpgradeComparison {
     }
 
     /** Whether an object has done its work, so that nobody misses it. */
-    private static boolean expires(JsonObject object) {
+    static boolean expires(JsonObject object) {
         return switch (kind(object)) {
             case "Pod" ->
                 isOwnedBy(object, "Job")
@@ -202,13 +230,13 @@ public final class UpgradeComparison {
                                 title(other).toCharArray(), title(object).toCharArray()))));
     }
 
-    private static List<String> owners(JsonObject object) {
+    static List<String> owners(JsonObject object) {
         return Json.objects(object, "metadata", "ownerReferences").stream()
                 .map(owner -> Json.text(owner, "uid"))
                 .toList();
     }
 
-    private static boolean isOwnedBy(JsonObject object, String kind) {
+    static boolean isOwnedBy(JsonObject object, String kind) {
         return Json.objects(object, "metadata", "ownerReferences").stream()
                 .anyMatch(owner -> kind(owner).equals(kind));
     }

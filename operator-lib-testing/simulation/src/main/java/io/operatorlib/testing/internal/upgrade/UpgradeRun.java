@@ -12,6 +12,7 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.apiserver.ApiServerInternals;
+import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.state.Glob;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -151,6 +153,11 @@ public final class UpgradeRun {
         if (expected.unexpected(found).isEmpty()) {
             problems.addAll(crds.applyRefused());
             problems.addAll(finish(record));
+            problems.addAll(FailedOutcomes.findFailedPods(record.objects(), state.objects()));
+            if (problems.isEmpty()) {
+                FailedOutcomes.findIdleRelease(record, fresh, state.objects(), state::isMadeByOperator)
+                        .ifPresent(problems::add);
+            }
             found.addAll(UpgradeComparison.compare(record.objects(), changes, state.objects()));
             found.addAll(new RenamedSecrets(record.objects(), state.objects(), StandIns::generatedKeys).find(fresh));
             expected.unmet(found).forEach(pattern -> problems.add("expected, but did not occur: " + pattern));
@@ -191,7 +198,7 @@ public final class UpgradeRun {
         state.objects().forEach(object -> now.put(Json.uid(object), object));
         var resources = new TreeSet<>(record.reconciled());
         for (JsonObject before : record.objects()) {
-            String resource = kind(before).toLowerCase(Locale.ROOT) + " " + Json.key(before);
+            String resource = nameResource(before);
             JsonObject after = now.get(Json.uid(before));
             if (after == null) {
                 resources.remove(resource); // reported as deleted
@@ -207,7 +214,16 @@ public final class UpgradeRun {
         return problems;
     }
 
+    /** An object's name in {@link ReleaseRecord#reconciled}. */
+    static String nameResource(JsonObject object) {
+        return kind(object).toLowerCase(Locale.ROOT) + " " + Json.key(object);
+    }
+
     private List<String> findFailures(Set<String> resources) {
+        Optional<String> escalation = EscalationCheck.describe(cluster);
+        if (escalation.isPresent()) {
+            return escalation.get().lines().toList();
+        }
         var problems = new ArrayList<String>();
         for (String resource : resources) {
             String outcome = outcomes.get(resource);

@@ -29,6 +29,7 @@
     <module>operator-lib-testing/spring-boot-test</module>
     <module>operator-lib/archetype</module>
     <module>operator-lib-testing/crash-test</module>
+    <module>operator-lib-testing/crash-test-shaded</module>
     <module>docs</module>
     <module>etcd-operator/kubectl-etcd</module>
     <module>etcd-operator/demo</module>

@@ -164,6 +164,14 @@
     </profile>
     <profile>
       <id>e2e</id>
+      <dependencies>
+        <!-- only the samples use it -->
+        <dependency>
+          <groupId>io.operatorlib</groupId>
+          <artifactId>crash-test-shaded</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <!-- Puts the reactor's jars into a repository of its own and builds the samples from there, as a stranger would. -->

@@ -105,6 +105,11 @@
         <artifactId>crash-test</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.operatorlib</groupId>
+        <artifactId>crash-test-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The libraries that these modules call. Micrometer is left to the application. -->
       <dependency>
         <groupId>io.kubernetes</groupId>

@@ -7,8 +7,8 @@ import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * The pauses after failures of an informer, and its health. Pauses grow and have jitter, and are never shorter than the
@@ -136,14 +136,10 @@ final class Retries {
         }
         // the API server asks the first client of a new CRD to wait while it fills its cache
         boolean expected = !synced && failures == 1 && !atLeast.isZero();
-        LOG.atLevel(expected ? Level.INFO : Level.WARN)
-                .log(
-                        "an informer failed and will retry verb={} kind={} namespace={} in={} problem={}",
-                        verb,
-                        query.kind(),
-                        query.namespace(),
-                        wait,
-                        why);
+        BiConsumer<String, Object[]> log = expected ? LOG::info : LOG::warn;
+        log.accept(
+                "an informer failed and will retry verb={} kind={} namespace={} in={} problem={}",
+                new Object[] {verb, query.kind(), query.namespace(), wait, why});
         if (atLeast.isZero()) {
             pause(wait);
         } else {

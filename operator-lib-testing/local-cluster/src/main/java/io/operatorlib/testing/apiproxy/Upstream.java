@@ -1,5 +1,7 @@
 package io.operatorlib.testing.apiproxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.util.ClientBuilder;
@@ -7,9 +9,11 @@ import io.kubernetes.client.util.KubeConfig;
 import io.operatorlib.internal.kube.HttpWatch;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.testing.apiserver.http.HttpRequest;
+import io.operatorlib.tls.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,10 +77,31 @@ final class Upstream implements AutoCloseable {
             var config = KubeConfig.loadKubeConfig(reader);
             config.setFile(kubeconfig.toFile());
             var none = ClientBuilder.kubeconfig(config).setAuthentication(client -> {});
-            return new Upstream(ClientBuilder.kubeconfig(config).build(), none.build());
-        } catch (IOException | RuntimeException e) {
+            return new Upstream(authenticate(config), none.build());
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw new IllegalStateException("the kubeconfig " + kubeconfig + " cannot be used: " + e, e);
         }
+    }
+
+    /**
+     * A client with the kubeconfig's credentials. To read a client certificate, client-java would register its Bouncy Castle as
+     * the provider "BC" of the whole JVM, where the tested operator may need its own version.
+     */
+    private static ApiClient authenticate(KubeConfig config) throws IOException, GeneralSecurityException {
+        var client = ClientBuilder.kubeconfig(config);
+        byte[] chain =
+                config.getDataOrFileRelative(config.getClientCertificateData(), config.getClientCertificateFile());
+        byte[] key = config.getDataOrFileRelative(config.getClientKeyData(), config.getClientKeyFile());
+        if (chain != null && key != null && !hasTokenOrPassword(config)) {
+            var keys = new Certificate(new String(chain, UTF_8), new String(key, UTF_8)).keyManagers();
+            client.setAuthentication(api -> api.setKeyManagers(keys));
+        }
+        return client.build();
+    }
+
+    private static boolean hasTokenOrPassword(KubeConfig config) {
+        var credentials = config.getCredentials();
+        return config.getUsername() != null || (credentials != null && !credentials.isEmpty());
     }
 
     private static OkHttpClient transport(ApiClient client) {

@@ -7,8 +7,8 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
 import io.operatorlib.internal.log.Loggers;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /** The log of one controller, with one line for each reconcile. */
 public final class LoopLog {
@@ -22,15 +22,11 @@ public final class LoopLog {
 
     /** Logs a reconcile that did not fail: at level info if it changed something, else at level debug. */
     public void reconciled(ResourceKey key, ReconcileResult result, Duration took) {
-        LoggingEventBuilder line = result.effects().isEmpty() ? LOG.atDebug() : LOG.atInfo();
-        line.log(
-                "reconciled controller={} object={} outcome={} plan={} effects={} ms={}",
-                controller,
-                key,
-                result.end().word(),
-                result.planned(),
-                result.effects(),
-                took.toMillis());
+        // no fluent calls: an application may have SLF4J 1.7
+        BiConsumer<String, Object[]> log = result.effects().isEmpty() ? LOG::debug : LOG::info;
+        log.accept("reconciled controller={} object={} outcome={} plan={} effects={} ms={}", new Object[] {
+            controller, key, result.end().word(), result.planned(), result.effects(), took.toMillis()
+        });
     }
 
     public void failed(ResourceKey key, Failure why, ReconcileResult result, Duration took) {

@@ -1,0 +1,248 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.operatorlib</groupId>
+    <artifactId>operator-lib-parent</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>crash-test-shaded</artifactId>
+  <name>crash-test, shaded</name>
+  <description>CrashTests in one jar with relocated libraries, so that it conflicts with nothing on an operator's class path.</description>
+
+  <properties>
+    <module.name>io.operatorlib.crashtest</module.name>
+    <shaded>io.operatorlib.crashtest.internal.shaded</shaded>
+  </properties>
+
+  <dependencies>
+    <!-- What goes into the jar is optional, so that Maven and Gradle do not add it to a user's project. -->
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>crash-test</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>${slf4j.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <!-- Always active, except in calls that test a finished build and must replace no jar. -->
+    <profile>
+      <id>shade</id>
+      <activation>
+        <property>
+          <name>!maven.main.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- or a second build would shade the shaded jar -->
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>shade</goal>
+                </goals>
+                <configuration>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
+                  <artifactSet>
+                    <excludes>
+                      <!-- the user's JUnit runs the tests -->
+                      <exclude>org.junit.*</exclude>
+                      <exclude>org.opentest4j</exclude>
+                      <!-- annotations that only compilers read -->
+                      <exclude>*:*annotation*</exclude>
+                      <exclude>org.apiguardian</exclude>
+                      <exclude>org.jspecify</exclude>
+                    </excludes>
+                  </artifactSet>
+                  <filters>
+                    <filter>
+                      <artifact>*:*</artifact>
+                      <excludes>
+                        <exclude>module-info.class</exclude>
+                        <exclude>io/operatorlib/**/package-info.class</exclude>
+                        <exclude>google/protobuf/*.proto</exclude>
+                        <exclude>META-INF/MANIFEST.MF</exclude>
+                        <exclude>META-INF/*.RSA</exclude>
+                        <exclude>META-INF/*.SF</exclude>
+                        <exclude>META-INF/*.kotlin_module</exclude>
+                        <exclude>META-INF/*.properties</exclude>
+                        <exclude>META-INF/native-image/**</exclude>
+                        <exclude>META-INF/proguard/**</exclude>
+                        <exclude>META-INF/versions/**</exclude>
+                        <!-- these services would take effect in the user's whole JVM -->
+                        <exclude>META-INF/services/java.*</exclude>
+                        <exclude>META-INF/services/org.junit.*</exclude>
+                      </excludes>
+                    </filter>
+                  </filters>
+                  <relocations>
+                    <!-- The first match wins, so this package stays. An <exclude> would slow the plugin down. -->
+                    <relocation>
+                      <pattern>io.operatorlib.crashtest.</pattern>
+                      <shadedPattern>io.operatorlib.crashtest.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.operatorlib.</pattern>
+                      <shadedPattern>${shaded}.operatorlib.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>cel.parser.</pattern>
+                      <shadedPattern>${shaded}.cel.parser.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>com.google.</pattern>
+                      <shadedPattern>${shaded}.com.google.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>dev.cel.</pattern>
+                      <shadedPattern>${shaded}.dev.cel.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.gsonfire.</pattern>
+                      <shadedPattern>${shaded}.io.gsonfire.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.kubernetes.client.</pattern>
+                      <shadedPattern>${shaded}.io.kubernetes.client.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.micrometer.</pattern>
+                      <shadedPattern>${shaded}.io.micrometer.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.prometheus.</pattern>
+                      <shadedPattern>${shaded}.io.prometheus.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>kotlin.</pattern>
+                      <shadedPattern>${shaded}.kotlin.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>okhttp3.</pattern>
+                      <shadedPattern>${shaded}.okhttp3.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>okio.</pattern>
+                      <shadedPattern>${shaded}.okio.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.HdrHistogram.</pattern>
+                      <shadedPattern>${shaded}.org.HdrHistogram.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.LatencyUtils.</pattern>
+                      <shadedPattern>${shaded}.org.LatencyUtils.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.antlr.</pattern>
+                      <shadedPattern>${shaded}.org.antlr.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.</pattern>
+                      <shadedPattern>${shaded}.org.apache.commons.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.bouncycastle.</pattern>
+                      <shadedPattern>${shaded}.org.bouncycastle.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.jose4j.</pattern>
+                      <shadedPattern>${shaded}.org.jose4j.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.slf4j.</pattern>
+                      <shadedPattern>${shaded}.org.slf4j.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.threeten.</pattern>
+                      <shadedPattern>${shaded}.org.threeten.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.yaml.</pattern>
+                      <shadedPattern>${shaded}.org.yaml.</shadedPattern>
+                    </relocation>
+                  </relocations>
+                  <transformers>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>META-INF/LICENSE</resource>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>META-INF/LICENSE.md</resource>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>META-INF/LICENSE.txt</resource>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>META-INF/NOTICE</resource>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                      <resource>META-INF/NOTICE.txt</resource>
+                    </transformer>
+                  </transformers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- This module has no sources, but public repositories require a Javadoc jar. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <includes>
+                    <include>META-INF/LICENSE</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

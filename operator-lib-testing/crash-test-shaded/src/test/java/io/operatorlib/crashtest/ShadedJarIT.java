@@ -1,0 +1,70 @@
+package io.operatorlib.crashtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.Arrays;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the packaged jar. The samples in docs/samples use it beside Quarkus, Spring Boot and fabric8. */
+class ShadedJarIT {
+    private static final String CRD = """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: shops.example.com}
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {kind: Shop, plural: shops}
+              versions:
+                - name: v1
+                  served: true
+                  storage: true
+                  schema:
+                    openAPIV3Schema:
+                      type: object
+                      properties:
+                        spec:
+                          type: object
+                          properties:
+                            currency: {type: string, maxLength: 10}
+                          x-kubernetes-validations:
+                            - rule: "self.currency.matches('^[A-Z]{3}$') || duration('1s') > duration('2s')"
+                              messageExpression: "self.currency + ' is no currency'"
+            """;
+
+    @Test
+    void allClassesResourcesAndServicesAreInOurPackage() throws Exception {
+        var location = CrashTests.class.getProtectionDomain().getCodeSource().getLocation();
+        try (var jar = new ZipFile(Path.of(location.toURI()).toFile())) {
+            assertThat(jar.getName()).contains("crash-test-shaded");
+            assertThat(jar.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
+                    .filteredOn(name -> !name.startsWith("io/operatorlib/crashtest/")
+                            && !name.startsWith("META-INF/services/io.operatorlib.crashtest.")
+                            && !name.startsWith("META-INF/maven/"))
+                    .allMatch(name -> name.matches("META-INF/(MANIFEST|LICENSE|NOTICE|COPYRIGHT|THIRD-PARTY)[^/]*"));
+        }
+    }
+
+    @Test
+    void theClusterEvaluatesCelRulesAndAddsNoSecurityProvider(@TempDir Path folder) throws Exception {
+        String providers = Arrays.toString(Security.getProviders());
+        Path shop = Files.writeString(
+                folder.resolve("shop.yaml"),
+                "{apiVersion: example.com/v1, kind: Shop, metadata: {name: a}, spec: {currency: shells}}");
+        var tests = CrashTests.of(run -> () -> {})
+                .set("report", folder.resolve("report").toString())
+                .setup(Files.writeString(folder.resolve("crd.yaml"), CRD))
+                .setup(shop)
+                .delete(shop);
+
+        assertThatThrownBy(tests::trials).hasStackTraceContaining("shells is no currency");
+        assertThat(Arrays.toString(Security.getProviders())).isEqualTo(providers);
+    }
+}

@@ -37,6 +37,9 @@ final class Passage {
     private static final Set<String> NOT_PASSED_ON =
             Set.of("connection", "content-length", "content-type", "keep-alive", "transfer-encoding");
 
+    /** Failed Dependency. Kubernetes does not use this status, so no client has a rule for it. */
+    private static final int NOT_RETRIED = 424;
+
     private final Rules rules;
     private final Upstream server;
     private final Scheduler scheduler;
@@ -153,6 +156,14 @@ final class Passage {
             if (rule.reaction() instanceof Reaction.Before before) {
                 before.hook().accept(call);
             }
+            if (rule.reaction() instanceof Reaction.Headers headers) {
+                headers.observer().accept(http.headers());
+            }
+            if (rule.reaction() instanceof Reaction.Fail fail) {
+                status = fail.error().code();
+                replyWithoutRetry(fail.error());
+                return false;
+            }
             if (rule.reaction() instanceof Reaction.Crash crash) {
                 crash.kill().run();
                 return false;
@@ -176,7 +187,7 @@ final class Passage {
     }
 
     /** Tells whether the reply goes on to the client. */
-    private boolean leaves(Call call, List<Rule> met, Response response) throws InterruptedException {
+    private boolean leaves(Call call, List<Rule> met, Response response) throws IOException, InterruptedException {
         if (response.isSuccessful()) {
             for (Reaction reaction : rules.accepted(call)) {
                 if (reaction instanceof Reaction.Crash crash) {
@@ -185,6 +196,10 @@ final class Passage {
                 }
                 if (reaction instanceof Reaction.Then then) {
                     then.hook().accept(call);
+                }
+                if (reaction instanceof Reaction.Fail fail) {
+                    replyWithoutRetry(fail.error());
+                    return false;
                 }
             }
         }
@@ -208,6 +223,10 @@ final class Passage {
             }
         });
         exchange.reply(refusal.status(), "application/json", refusal.text().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void replyWithoutRetry(ApiFault.Refuse error) throws IOException {
+        exchange.reply(NOT_RETRIED, "application/json", error.response().text().getBytes(StandardCharsets.UTF_8));
     }
 
     private void passBack(Response response) throws IOException {

@@ -4,6 +4,8 @@ import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.apiproxy.Rule.Reaction;
 import io.operatorlib.testing.apiserver.Call;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -84,6 +86,29 @@ public final class Requests {
      */
     public Rule crashAfter(Runnable kill) {
         return add(new Reaction.Crash(CrashPoint.Moment.AFTER, kill));
+    }
+
+    /**
+     * Refuses the requests in a way that a client library does not retry. The reply has the HTTP status 424, and the error's
+     * code only in its body. fabric8 then throws at once what it would throw after its last retry.
+     */
+    public Rule failBefore(ApiFault.Refuse error) {
+        return fail(error, false);
+    }
+
+    /** Like {@link #failBefore}, but the error replaces the reply to a request that the API server has accepted. */
+    public Rule failAfter(ApiFault.Refuse error) {
+        return fail(error, true);
+    }
+
+    private Rule fail(ApiFault.Refuse error, boolean afterwards) {
+        return new Requests(rules, call -> error.which().test(call.request()) && which.test(call), first, last, events)
+                .add(new Reaction.Fail(error, afterwards));
+    }
+
+    /** Gives an observer the headers of the requests when they arrive. Their names are in lower case. */
+    public Rule observeHeaders(Consumer<Map<String, List<String>>> observer) {
+        return add(new Reaction.Headers(observer));
     }
 
     /** Calls a hook when the API server has accepted the requests, before any part of the reply leaves. */

@@ -3,6 +3,8 @@ package io.operatorlib.testing.apiproxy;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.apiserver.Call;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -16,6 +18,12 @@ public final class Rule {
     sealed interface Reaction {
         /** The request, or the watch that it opens, meets a fault. */
         record Meet(ApiFault fault) implements Reaction {}
+
+        /** It gets an error that client libraries do not retry, instead of being forwarded or after it was accepted. */
+        record Fail(ApiFault.Refuse error, boolean afterwards) implements Reaction {}
+
+        /** An observer gets its headers. */
+        record Headers(Consumer<Map<String, List<String>>> observer) implements Reaction {}
 
         /** Its sender is killed. */
         record Crash(CrashPoint.Moment moment, Runnable kill) implements Reaction {}

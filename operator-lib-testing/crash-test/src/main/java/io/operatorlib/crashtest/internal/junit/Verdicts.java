@@ -48,8 +48,11 @@ record Verdicts(Report report, String details) {
     }
 
     void requireNoFailure() {
-        failUnlessEmpty(obstacle()
-                + report.results().trials().stream().map(this::failure).collect(Collectors.joining()));
+        failUnlessEmpty(failures());
+    }
+
+    private String failures() {
+        return report.results().trials().stream().map(this::failure).collect(Collectors.joining()) + obstacle();
     }
 
     private void failUnlessEmpty(String failure) {
@@ -59,7 +62,7 @@ record Verdicts(Report report, String details) {
     }
 
     String summary() {
-        return report.text() + obstacle() + details;
+        return (failures().isEmpty() ? report.brief() : obstacle() + report.text()) + details;
     }
 
     private String obstacle() {

@@ -1,13 +1,13 @@
 package io.operatorlib.crashtest.internal.report;
 
 import io.operatorlib.crashtest.internal.run.Activity;
+import io.operatorlib.crashtest.internal.run.ResourceStatus;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.scenario.KnownFinding;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.crashtest.internal.search.Finding;
-import io.operatorlib.crashtest.internal.search.ResourceStatus;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.search.Trial.Verdict;
@@ -67,9 +67,24 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
         return Escape.terminal(out.toString());
     }
 
+    /** The counts and the warnings, for a test that has passed. */
+    public String brief() {
+        return Stream.concat(
+                        Stream.of(summary()),
+                        text().lines()
+                                .filter(line ->
+                                        line.startsWith("Warning: ") || line.startsWith("Known, but not seen: ")))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
     public String describe(Trial trial, Trial.Evidence evidence) {
-        return evidence.headline() + "\n   cause:    " + trial.cause() + "\n   seen:     " + trial.detail()
-                + "\n   replay:   " + replay(trial) + "\n"
+        return evidence.headline() + "\n   cause:    " + trial.cause() + "\n   replay:   " + replay(trial) + "\n"
+                + list(
+                        "   hint:     ",
+                        trial.faults().stream()
+                                .map(fault -> fault.kind().hint())
+                                .distinct()
+                                .toList()) + "   seen:     " + trial.detail() + "\n"
                 + list("   omitted:  ", results.baseline().omittedIn(evidence.run()))
                 + list(
                         "   also:     ",
@@ -145,6 +160,13 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
                 run.unsupported().forEach(request -> lines.add("Not supported by the test cluster: " + request)));
         runs.forEach(
                 run -> run.refused().forEach(request -> lines.add("Always refused, even without faults: " + request)));
+        List<Trial> absorbed = results.trials().stream().filter(Trial::absorbed).toList();
+        if (!absorbed.isEmpty()) {
+            lines.add(
+                    "Warning: the client library may have absorbed " + absorbed.size() + " of the faults, such as "
+                            + absorbed.get(0).name()
+                            + ": the next request repeated the failed one. Turn its retries off to test the operator's own error handling.");
+        }
         lines.add("Without faults, the operator wrote: " + listWritten(runs) + ".");
         return List.copyOf(lines);
     }

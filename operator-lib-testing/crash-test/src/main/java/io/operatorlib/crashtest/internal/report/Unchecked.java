@@ -30,7 +30,18 @@ final class Unchecked {
         if (results.replay()) {
             gaps.add("other faults than those of this replay");
         } else if (!untried.isEmpty()) {
-            gaps.add("the faults " + join(untried));
+            List<FaultKind> actions =
+                    untried.stream().filter(FaultKind::isUserAction).toList();
+            actions.forEach(untried::remove);
+            if (!untried.isEmpty()) {
+                gaps.add("the faults " + join(untried));
+            }
+            if (!actions.isEmpty()) {
+                gaps.add(
+                        scenario.faults().stream().anyMatch(FaultKind::isUserAction)
+                                ? "the user actions " + join(actions)
+                                : "what users do, such as reverting an edit; userActions adds that");
+            }
         }
         if (injected.stream().allMatch(faults -> faults.size() < 2)) {
             gaps.add("pairs of faults");

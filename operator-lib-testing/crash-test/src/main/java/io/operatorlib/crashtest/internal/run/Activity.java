@@ -9,12 +9,14 @@ import java.util.Locale;
  * What the operator did in a run.
  *
  * @param writes those that the API server accepted
+ * @param created those of the writes that created an object
  * @param acceptsStaleLists whether the operator listed with {@code resourceVersion=0}
  * @param unsupported the requests that the test cluster cannot answer
  * @param refused the other writes and commands that failed and never succeeded
  */
 public record Activity(
         List<Write> writes,
+        List<Write> created,
         boolean acceptsStaleLists,
         List<FailedRequest> unsupported,
         List<FailedRequest> refused,

@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.run;
 import io.operatorlib.crashtest.internal.cluster.ClusterClient;
 import io.operatorlib.crashtest.internal.process.RunningOperator;
 import io.operatorlib.crashtest.internal.scenario.Fault;
+import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiproxy.Requests;
@@ -14,27 +15,41 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Injects the faults of a run, each once and in their order. Thread-safe. */
 final class Injector {
-    private static final ApiFault SERVER_ERROR =
+    private static final ApiFault.Refuse SERVER_ERROR =
             new ApiFault.Refuse(any -> true, 500, "InternalError", "injected by crash-test", Duration.ZERO);
+    private static final ApiFault DENIED = new ApiFault.Refuse(
+            any -> true, 400, "BadRequest", "admission webhook \"crash-test\" denied the request", Duration.ZERO);
 
+    /**
+     * So many errors of an outage skip fabric8's retries, which stands for a minute. More would use up the five retries of the
+     * Java Operator SDK.
+     */
+    private static final int MAX_UNRETRIED = 3;
+
+    private final ClientRetries client = new ClientRetries();
     private final List<Fault> faults;
     private final ApiProxy proxy;
     private final Traffic traffic;
     private final RunningOperator operator;
     private final ClusterClient cluster;
-    private final List<Rule> frozenWatches = new ArrayList<>();
+    private final List<Rule> lasting = new ArrayList<>();
     private final Set<Fault> outages = new HashSet<>();
     private int injected;
+    private int unretried;
     private int writesBeforeFault;
     private boolean keepsDown;
     private OptionalLong staleRevision = OptionalLong.empty();
 
     /** The request that met the last fault. It meets no second one. */
     private @Nullable Call lastHit;
+
+    /** The request whose reply was lost, until it is repeated. */
+    private @Nullable Call unanswered;
 
     Injector(List<Fault> faults, ApiProxy proxy, Traffic traffic, RunningOperator operator, ClusterClient cluster) {
         this.faults = faults;
@@ -45,6 +60,8 @@ final class Injector {
     }
 
     void install() {
+        client.record(proxy);
+        proxy.on(this::repeatsUnanswered).failAfter(SERVER_ERROR);
         for (Fault fault : faults) {
             Requests point = proxy.on(call -> claim(fault, call));
             switch (fault.kind()) {
@@ -52,12 +69,18 @@ final class Injector {
                 case KILLED_AFTER -> point.crashAfter(operator::kill);
                 case KILLED_THEN_DELETED -> point.crashAfter(this::takeDown);
                 case REPLY_LOST -> point.crashAfter(() -> {}); // only the connection ends
-                case SERVER_ERROR -> point.inject(SERVER_ERROR);
-                case OUTAGE -> proxy.on(call -> meetsOutage(fault, call)).inject(SERVER_ERROR);
+                case SERVER_ERROR -> {
+                    proxy.on(call -> client.isFabric8() && claim(fault, call)).failBefore(SERVER_ERROR);
+                    point.inject(SERVER_ERROR);
+                }
+                case OUTAGE -> {
+                    proxy.on(call -> meetsOutage(fault, call) && skipsRetries()).failBefore(SERVER_ERROR);
+                    proxy.on(call -> meetsOutage(fault, call)).inject(SERVER_ERROR);
+                }
                 case CONFLICT -> point.before(this::touch);
                 case STALE_WATCH -> point.before(this::freezeWatches);
                 case STALE_RESTART -> point.before(call -> remember(cluster.revision()));
-                case MISSED_EVENTS -> {} // see beforeStep
+                default -> {} // see beforeStep, and UserActions
             }
         }
     }
@@ -72,6 +95,11 @@ final class Injector {
         if (hit) {
             lastHit = call;
             count(fault);
+            if (fault.kind() == FaultKind.SERVER_ERROR || fault.kind() == FaultKind.REPLY_LOST) {
+                client.noteError(call);
+            }
+            // the second fault of a pair needs the repetition for itself
+            unanswered = fault.kind() == FaultKind.REPLY_LOST && injectedAll() ? call : null;
         }
         return hit;
     }
@@ -80,7 +108,30 @@ final class Injector {
         if (claim(fault, call)) {
             outages.add(fault);
         }
-        return outages.contains(fault) && Calls.isWrite(call) && fault.write().matches(traffic.write(call));
+        boolean meets =
+                outages.contains(fault) && Calls.isWrite(call) && fault.write().matches(traffic.write(call));
+        if (meets) {
+            client.noteError(call);
+        }
+        return meets;
+    }
+
+    private synchronized boolean skipsRetries() {
+        return client.isFabric8() && unretried++ < MAX_UNRETRIED;
+    }
+
+    /** If fabric8's repetition succeeded, the operator would never learn that a reply was lost. */
+    private synchronized boolean repeatsUnanswered(Call call) {
+        if (!client.isFabric8() || !call.equals(unanswered)) {
+            return false;
+        }
+        unanswered = null;
+        traffic.note("the client's repetition is stored too, and is answered with an error");
+        return true;
+    }
+
+    boolean mayBeAbsorbed() {
+        return client.mayHaveAbsorbed();
     }
 
     private boolean isNext(Fault fault) {
@@ -101,7 +152,12 @@ final class Injector {
     }
 
     private synchronized void freezeWatches(Call write) {
-        frozenWatches.add(proxy.on("watch", write.resource()).inject(new ApiFault.FreezeWatches()));
+        lasting.add(proxy.on("watch", write.resource()).inject(new ApiFault.FreezeWatches()));
+    }
+
+    /** Refuses requests as an admission policy does, until the lasting faults end. */
+    synchronized void deny(Predicate<Call> which) {
+        lasting.add(proxy.on(which).inject(DENIED));
     }
 
     private synchronized void remember(long revision) {
@@ -114,6 +170,7 @@ final class Injector {
     }
 
     synchronized void beforeStep(int step) {
+        unanswered = null;
         Fault fault = Fault.missedEvents(step);
         if (isNext(fault)) {
             count(fault);
@@ -141,7 +198,7 @@ final class Injector {
         }
         operator.kill();
         traffic.note("the operator is killed, and lists return the old state");
-        frozenWatches.add(proxy.on(any -> true).inject(new ApiFault.OldView(staleRevision.getAsLong())));
+        lasting.add(proxy.on(any -> true).inject(new ApiFault.OldView(staleRevision.getAsLong())));
         return true;
     }
 
@@ -151,13 +208,16 @@ final class Injector {
 
     /** Whether watches are frozen or writes are being refused. */
     synchronized boolean faultsLast() {
-        return inOutage() || !frozenWatches.isEmpty();
+        return inOutage() || !lasting.isEmpty();
     }
 
     synchronized void endLastingFaults() {
-        traffic.note(inOutage() ? "the outage ends" : "watches catch up");
-        frozenWatches.forEach(Rule::end);
-        frozenWatches.clear();
+        traffic.note(
+                inOutage()
+                        ? "the outage ends"
+                        : faults.get(0).kind().isUserAction() ? "writes are accepted again" : "watches catch up");
+        lasting.forEach(Rule::end);
+        lasting.clear();
         outages.clear();
     }
 

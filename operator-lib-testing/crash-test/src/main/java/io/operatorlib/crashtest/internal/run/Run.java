@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Plays the scenario once. Used by one thread.
@@ -44,6 +45,8 @@ public final class Run {
 
     /** Whether the operator was down from the middle of one step until after the next. */
     private boolean cutShort;
+
+    private boolean actionPlayed;
 
     private Run(Scenario scenario, RunPlan plan, BooleanSupplier cancelled, Testbed testbed, Traffic traffic) {
         ClusterClient cluster = testbed.cluster().client();
@@ -84,12 +87,19 @@ public final class Run {
     private RunResult playSteps() throws IOException, InterruptedException {
         var snapshots = new ArrayList<Snapshot>();
         var symptoms = new LinkedHashSet<Symptom>();
+        var achievement = new Achievement(scenario, testbed, supervisor, view);
         String obstacle = "";
         for (int step = 0; step <= scenario.steps().size(); step++) {
             try {
                 cutShort = injector.keepsDown();
                 act(step);
                 symptoms.addAll(plan.isReference() ? observe(step) : test(step));
+                if (plan.isReference() && !supervisor.crashLoop()) {
+                    achievement.judge(step);
+                }
+                if (symptoms.isEmpty() && hasActionAfter(step)) {
+                    symptoms.addAll(playAction(snapshots));
+                }
             } catch (CannotTestException e) {
                 obstacle = String.valueOf(e.getMessage());
                 symptoms.addAll(unusual(misbehaviour()));
@@ -98,6 +108,7 @@ public final class Run {
             if (!obstacle.isEmpty()
                     || supervisor.crashLoop()
                     || cutShort
+                    || hasActionAfter(step)
                     || (!plan.isReference() && !symptoms.isEmpty())) {
                 break;
             }
@@ -106,10 +117,66 @@ public final class Run {
                 snapshots,
                 List.copyOf(symptoms),
                 obstacle,
-                injector.injectedAll(),
+                injector.injectedAll() || actionPlayed,
+                injector.mayBeAbsorbed(),
                 injector.writesBeforeFault(),
                 recovery,
                 traffic.activity(testbed.operator().log()));
+    }
+
+    private boolean hasActionAfter(int step) {
+        return plan.faults().stream().anyMatch(fault -> UserActions.follows(fault, step));
+    }
+
+    private List<Symptom> playAction(List<Snapshot> earlier) throws IOException, InterruptedException {
+        var snapshots = new ArrayList<>(earlier);
+        snapshots.add(view.snapshot(supervisor.changing()));
+        supervisor.awaitNewTimestamps();
+        actionPlayed = true;
+        try {
+            return new UserActions(this, scenario, testbed, traffic, plan.expected(), snapshots)
+                    .play(plan.faults().get(0));
+        } catch (UserActions.ImpossibleException e) {
+            traffic.note(String.valueOf(e.getMessage()));
+            actionPlayed = false;
+            return List.of();
+        }
+    }
+
+    /** Waits until the checks of a user action find nothing, or the patience ends. */
+    List<Symptom> await(String moment, UserActions.Check... checks) throws IOException, InterruptedException {
+        Snapshot now = settle();
+        long begun = System.nanoTime();
+        for (Duration waited = Duration.ZERO; ; waited = Supervisor.since(begun)) {
+            var symptoms = new ArrayList<>(unusual(misbehaviour()));
+            for (UserActions.Check check : checks) {
+                symptoms.addAll(check.find(now));
+            }
+            if (symptoms.isEmpty()) {
+                recoveredAfter(waited.compareTo(plan.pause()) > 0 ? waited : Duration.ZERO);
+            }
+            if (symptoms.isEmpty()
+                    || supervisor.crashLoop()
+                    || waited.compareTo(patience(plan.faults().get(0).step())) > 0) {
+                return symptoms.stream().map(symptom -> symptom.at(moment)).toList();
+            }
+            now = settle();
+        }
+    }
+
+    Snapshot settle() throws IOException, InterruptedException {
+        supervisor.settle(scenario.waits().quiet());
+        return view.snapshot(supervisor.changing());
+    }
+
+    /** The checks and waits of a step that do not hold now. */
+    List<Symptom> unachieved(int step) throws InterruptedException {
+        return Stream.concat(failedChecks(step).stream(), unmet(step).stream().map(Symptom::unmetWait))
+                .toList();
+    }
+
+    Injector injector() {
+        return injector;
     }
 
     private void act(int number) throws IOException, InterruptedException {
@@ -143,7 +210,7 @@ public final class Run {
         }
     }
 
-    private void carryOut(Step step) throws InterruptedException {
+    void carryOut(Step step) throws InterruptedException {
         JavaCode<?> code = step.code();
         if (code == null) {
             player.act(step);
@@ -194,7 +261,8 @@ public final class Run {
     /** Compares, and gives the operator's timers their time while the state is wrong. */
     private List<Symptom> verify(int step) throws IOException, InterruptedException {
         settleAndEndFaults(step);
-        if (plan.faults().stream().anyMatch(fault -> fault.step() == step)) {
+        if (plan.faults().stream()
+                .anyMatch(fault -> fault.step() == step && !fault.kind().isUserAction())) {
             settleAndEndFaults(step); // a retry can also damage a state that is right
         }
         if (symptoms(step).isEmpty()) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param symptoms the most telling one first
  * @param obstacle why the run could not go on, or empty
  * @param injected whether all faults of the plan happened
+ * @param absorbed whether the client library may have hidden the fault from the operator's code
  * @param writesBeforeFault how many accepted writes came before the last fault
  * @param recovery the longest time for which a settled state was wrong before it became right
  */
@@ -20,6 +21,7 @@ public record RunResult(
         List<Symptom> symptoms,
         String obstacle,
         boolean injected,
+        boolean absorbed,
         int writesBeforeFault,
         Duration recovery,
         Activity activity) {

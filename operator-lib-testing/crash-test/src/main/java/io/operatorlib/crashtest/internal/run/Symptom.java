@@ -21,6 +21,8 @@ public record Symptom(
         CRASH_LOOP,
         HOT_LOOP,
         WRONG_STATE,
+        /** A state that differs from an earlier one of the same run. */
+        AFTER_USER_ACTION,
         UNMET_WAIT
     }
 
@@ -61,6 +63,16 @@ public record Symptom(
                 ? "extra " + difference.field().object().kind()
                 : difference.field().toString();
         return new Symptom(Kind.WRONG_STATE, key, difference.toString(), difference);
+    }
+
+    static Symptom ofAction(String key, String text) {
+        return new Symptom(Kind.AFTER_USER_ACTION, key, text, null);
+    }
+
+    /** Adds the moment of a user action at which this was seen. */
+    Symptom at(String moment) {
+        return new Symptom(
+                kind == Kind.WRONG_STATE ? Kind.AFTER_USER_ACTION : kind, key, text + " (" + moment + ")", null);
     }
 
     public static Set<String> keys(List<Symptom> symptoms) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Testbed implements Closeable {
 
     private final Closer parts = Closer.create();
+    private final JosdkRetries josdk = new JosdkRetries();
     private final Launch launch;
     private final TestCluster cluster;
     private final Account account;
@@ -70,7 +71,7 @@ final class Testbed implements Closeable {
             JvmLaunch inJvm = launch.inJvm();
             if (inJvm != null) {
                 shipped = null;
-                operator = parts.register(new JvmOperator(inJvm, code, folder, kubeconfig, timeout));
+                operator = parts.register(new JvmOperator(josdk.observe(inJvm), code, folder, kubeconfig, timeout));
             } else {
                 var pod = parts.register(new OperatorPod(prepared, folder, kubeconfig, account::token));
                 var routes = parts.register(new WebhookRoutes(cluster, installation, pod));
@@ -144,6 +145,10 @@ final class Testbed implements Closeable {
                 + (shipped == null
                         ? ((JvmOperator) operator).whyNotReady()
                         : shipped.webhooks().problem() + ".");
+    }
+
+    JosdkRetries josdk() {
+        return josdk;
     }
 
     TestCode code() {

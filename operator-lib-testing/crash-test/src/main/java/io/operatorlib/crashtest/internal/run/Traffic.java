@@ -20,6 +20,7 @@ final class Traffic {
     private final long begun = System.nanoTime();
     private final List<Activity.Event> timeline = new ArrayList<>();
     private final List<Write> accepted = new ArrayList<>();
+    private final List<Write> created = new ArrayList<>();
     private final List<HotLoops.Repetition> unsampled = new ArrayList<>();
     private final FailedRequests failed = new FailedRequests();
     private final Set<ResourceKey> leases = new HashSet<>();
@@ -69,6 +70,9 @@ final class Traffic {
     private synchronized void ended(Call call, int status) {
         inFlight--;
         failed.ended(call, status);
+        if (status == 201 && Calls.isWrite(call) && created.size() < MAX_RECORDED) {
+            created.add(write(call));
+        }
         Integer line = lines.remove(call);
         if (line != null) {
             Activity.Event sent = timeline.get(line);
@@ -135,6 +139,12 @@ final class Traffic {
 
     synchronized Activity activity(String log) {
         return new Activity(
-                accepted(), acceptsStaleLists, failed.unsupported(), failed.refused(), List.copyOf(timeline), log);
+                accepted(),
+                List.copyOf(created),
+                acceptsStaleLists,
+                failed.unsupported(),
+                failed.refused(),
+                List.copyOf(timeline),
+                log);
     }
 }

@@ -4,10 +4,12 @@ import io.operatorlib.crashtest.internal.cluster.TestCluster;
 import io.operatorlib.crashtest.internal.install.Replacement;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
+import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.internal.state.SecretValues;
+import io.operatorlib.testing.internal.state.Snapshot;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import io.operatorlib.testing.internal.upgrade.ExpectedDisruptions;
 import io.operatorlib.testing.internal.upgrade.RenamedSecrets;
@@ -106,9 +108,14 @@ public final class UpgradeRun {
             }
             boolean renamesChecked = true;
             if (todaysRun != null && !todaysRun.crashLoop()) {
-                renamesChecked = checkRenames(
-                        recorder.compareSecrets(Stream.concat(first.writes().stream(), todaysRun.writes().stream())
-                                .toList()));
+                try {
+                    renamesChecked = checkRenames(
+                            recorder.compareSecrets(Stream.concat(first.writes().stream(), todaysRun.writes().stream())
+                                    .toList()));
+                } catch (CannotTestException e) {
+                    renamesChecked = false;
+                    obstacle = "today's release on a new cluster: " + e.getMessage();
+                }
             }
             return new Result(
                     first,
@@ -146,23 +153,51 @@ public final class UpgradeRun {
         return RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), step -> false);
     }
 
-    /** Returns false if today's release cannot play the earlier steps, as when their API version is no longer served. */
+    /**
+     * Returns false if today's release cannot play the earlier steps, as when their API version is no longer served.
+     *
+     * @throws CannotTestException if it exits, or does not do its work
+     */
     private boolean checkRenames(RenamedSecrets renames) throws IOException, InterruptedException {
         if (!renames.arePossible()) {
             return true;
         }
         progress.accept("Today's release plays the scenario on a new cluster, to tell renamed Secrets from added ones");
+        RunResult fresh;
         try {
-            RunResult fresh = Run.play(today.withSteps(earlier.steps()), planEarlierSteps(), cancelled);
-            if (!fresh.obstacle().isEmpty() || fresh.crashLoop()) {
-                return false;
-            }
-            disruptions.addAll(
-                    renames.find(fresh.snapshots().get(fresh.lastStep()).objects()));
-            return true;
+            fresh = Run.play(
+                    today.withSteps(earlier.steps().stream()
+                            .map(UpgradeRun::withLastingWaits)
+                            .toList()),
+                    planEarlierSteps(),
+                    cancelled);
         } catch (CannotTestException | ApiException notInstalled) {
             return false;
         }
+        if (fresh.crashLoop()) {
+            throw new CannotTestException(
+                    "the operator exited." + Logs.excerpt(fresh.activity().log()));
+        }
+        Snapshot end = fresh.snapshots().get(fresh.lastStep());
+        if (!fresh.obstacle().isEmpty() && fresh.lastStep() > 0 && end.objects().equals(end.before())) {
+            return false; // the step was refused
+        }
+        if (!fresh.obstacle().isEmpty()) {
+            throw new CannotTestException(fresh.obstacle());
+        }
+        disruptions.addAll(renames.find(end.objects()));
+        return true;
+    }
+
+    /** A wait for the value of a field may name the earlier release. */
+    private static Step withLastingWaits(Step step) {
+        return new Step(
+                step.action(),
+                step.source(),
+                step.manifests(),
+                step.waits().stream()
+                        .filter(wait -> wait.text().matches(".* (condition|status\\.phase)=.*"))
+                        .toList());
     }
 
     private void playToday(TestCluster cluster, Path folder, UpgradeRecorder recorder, Replacement replacement)

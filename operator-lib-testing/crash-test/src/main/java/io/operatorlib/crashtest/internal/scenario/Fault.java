@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A fault at one point of a run. Its text is the argument of {@code --only}.
  *
- * @param write for {@link FaultKind#MISSED_EVENTS}, only its step counts
+ * @param write for a kind that hits no write, only its step counts, and the kind and name of a deleted child
  * @param occurrence which of the step's matching accepted writes, from 1, or {@link #LAST}
  */
 public record Fault(FaultKind kind, Write write, int occurrence) {
@@ -18,10 +18,18 @@ public record Fault(FaultKind kind, Write write, int occurrence) {
     public static final int LAST = 0;
 
     private static final Pattern TEXT = Pattern.compile(
-            "(\\S+)(?: (create|update|patch|delete|deletecollection) (\\S+) (.+?)(?: #([1-9]\\d{0,5}|last))?)? in step (\\d{1,5})");
+            "(\\S+)(?: (create|update|patch|delete|deletecollection) (\\S+) (.+?)(?: #([1-9]\\d{0,5}|last))?| ([A-Z]\\w*)/(\\S+))? in step (\\d{1,5})");
 
     public static Fault missedEvents(int step) {
-        return new Fault(FaultKind.MISSED_EVENTS, new Write(step, "", "", ""), 1);
+        return inStep(FaultKind.MISSED_EVENTS, step);
+    }
+
+    public static Fault inStep(FaultKind kind, int step) {
+        return new Fault(kind, new Write(step, "", "", ""), 1);
+    }
+
+    public static Fault childDeleted(String kind, String name, int step) {
+        return new Fault(FaultKind.CHILD_DELETED, new Write(step, "", kind, name), 1);
     }
 
     /** Parses what {@link #format} returns. */
@@ -39,14 +47,18 @@ public record Fault(FaultKind kind, Write write, int occurrence) {
     private static Fault parseOne(String text) {
         Matcher match = TEXT.matcher(text.strip());
         if (!match.matches()
-                || (FaultKind.parse(match.group(1)) == FaultKind.MISSED_EVENTS) != (match.group(2) == null)) {
+                || FaultKind.parse(match.group(1)).hitsWrite() == (match.group(2) == null)
+                || (FaultKind.parse(match.group(1)) == FaultKind.CHILD_DELETED) == (match.group(6) == null)) {
             throw new CannotTestException("'" + text
                     + "' is not a fault; write for example 'killed-after patch gadgets/status a #2 in step 1'"
                     + " or 'missed-events in step 2'");
         }
-        int step = Integer.parseInt(match.group(6));
+        int step = Integer.parseInt(match.group(8));
+        if (match.group(6) != null) {
+            return childDeleted(match.group(6), match.group(7), step);
+        }
         return match.group(2) == null
-                ? missedEvents(step)
+                ? inStep(FaultKind.parse(match.group(1)), step)
                 : new Fault(
                         FaultKind.parse(match.group(1)),
                         new Write(step, match.group(2), match.group(3), match.group(4)),
@@ -59,20 +71,28 @@ public record Fault(FaultKind kind, Write write, int occurrence) {
 
     /** What happened, as a clause. */
     public String describe() {
-        return kind.describe((kind == FaultKind.MISSED_EVENTS ? "" : "\"" + point() + "\" in ") + "step " + step());
+        return kind.describe((target().isEmpty() ? "" : "\"" + point() + (kind.hitsWrite() ? "\" in " : "\" after "))
+                + "step " + step());
     }
 
     /** The fault without its step and occurrence, which change when a scenario grows. */
     public String anywhere() {
-        return kind + (kind == FaultKind.MISSED_EVENTS ? "" : " " + write);
+        return (kind + " " + target()).strip();
+    }
+
+    private String target() {
+        if (kind == FaultKind.CHILD_DELETED) {
+            return write.resource() + "/" + write.name();
+        }
+        return kind.hitsWrite() ? write.toString() : "";
     }
 
     private String point() {
-        return write + (occurrence == 1 ? "" : occurrence == LAST ? " #last" : " #" + occurrence);
+        return target() + (occurrence == 1 ? "" : occurrence == LAST ? " #last" : " #" + occurrence);
     }
 
     @Override
     public String toString() {
-        return kind + (kind == FaultKind.MISSED_EVENTS ? "" : " " + point()) + " in step " + step();
+        return (kind + " " + point()).strip() + " in step " + step();
     }
 }

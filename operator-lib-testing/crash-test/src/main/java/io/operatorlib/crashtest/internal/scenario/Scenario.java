@@ -53,6 +53,11 @@ public record Scenario(
 
     /** @throws CannotTestException if a fault of these trials cannot happen here */
     public void requirePlaceFor(List<List<Fault>> trials) {
+        if (trials.stream()
+                .anyMatch(faults -> faults.size() > 1
+                        && faults.stream().anyMatch(fault -> fault.kind().isUserAction()))) {
+            throw new CannotTestException("a user action cannot be joined with another fault; replay it alone");
+        }
         for (Fault fault : trials.stream().flatMap(List::stream).toList()) {
             if (!allows(fault)) {
                 throw new CannotTestException(
@@ -75,7 +80,10 @@ public record Scenario(
                                 || fault.write().verb().equals("patch");
                     case KILLED_THEN_DELETED -> deletesAfter(fault.step());
                     case MISSED_EVENTS -> fault.step() > 0;
-                    default -> true;
+                    default ->
+                        !fault.kind().isUserAction()
+                                || (fault.step() > 0
+                                        && steps.get(fault.step() - 1).applies());
                 };
     }
 }

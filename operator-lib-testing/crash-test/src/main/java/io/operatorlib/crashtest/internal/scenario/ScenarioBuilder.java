@@ -26,6 +26,7 @@ public final class ScenarioBuilder {
     private static final List<String> VALUES = List.of(
             "quiet",
             "patience",
+            "userActions",
             "timeout",
             "parallel",
             "pairs",

@@ -22,6 +22,7 @@ public final class ScenarioReader {
                     Containers.KEYS,
                     List.of(
                             "faults",
+                            "userActions",
                             "pairs",
                             "repeat",
                             "attempts",
@@ -99,9 +100,13 @@ public final class ScenarioReader {
 
     /** Whether unconfirmed trials fail the test. */
     public boolean strict() {
-        JsonElement value = settings.values().get("strict");
-        if (value != null && !Settings.text("strict", value).matches("(?i)true|false")) {
-            throw Settings.wrong("strict", "true or false", value);
+        return flag("strict");
+    }
+
+    private boolean flag(String key) {
+        JsonElement value = settings.values().get(key);
+        if (value != null && !Settings.text(key, value).matches("(?i)true|false")) {
+            throw Settings.wrong(key, "true or false", value);
         }
         return value != null && value.getAsBoolean();
     }
@@ -128,10 +133,9 @@ public final class ScenarioReader {
     }
 
     private Set<FaultKind> faults() {
-        if (!settings.values().has("faults")) {
-            return EnumSet.allOf(FaultKind.class);
-        }
-        var kinds = EnumSet.noneOf(FaultKind.class);
+        var kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(kind ->
+                kind.isUserAction() ? !flag("userActions") : settings.values().has("faults"));
         settings.texts("faults").stream()
                 .filter(name -> !name.equals("none"))
                 .forEach(name -> kinds.add(FaultKind.parse(name)));

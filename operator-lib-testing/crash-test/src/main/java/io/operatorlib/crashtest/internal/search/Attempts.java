@@ -86,6 +86,7 @@ final class Attempts {
 
     private Trial search(int tries, Consumer<RunResult> passed, Consumer<String> progress) throws InterruptedException {
         int passes = 0;
+        boolean absorbed = true;
         RunResult late = null;
         countWritesIn(baseline.runs().get(0));
         while (passes < tries && played < Math.max(tries, MIN_TRIES)) {
@@ -106,12 +107,16 @@ final class Attempts {
             }
             if (run.injected()) {
                 late = strict && !run.recovery().isZero() ? run : late;
+                absorbed &= run.absorbed();
                 passed.accept(run);
                 countWritesIn(baseline.runs().get(++passes % baseline.runs().size()));
             }
         }
         if (late != null) {
             return recoveredLate(late);
+        }
+        if (passes > 0 && absorbed) {
+            return Trial.of(faults, Verdict.PASSED, Trial.ABSORBED);
         }
         return Trial.of(faults, passes > 0 ? Verdict.PASSED : Verdict.NOT_REACHED, passes > 1 ? passes + " runs" : "");
     }

@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.search;
 
 import io.operatorlib.crashtest.internal.run.Logs;
+import io.operatorlib.crashtest.internal.run.ResourceStatus;
 import io.operatorlib.crashtest.internal.run.RunPlan;
 import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.run.Symptom;

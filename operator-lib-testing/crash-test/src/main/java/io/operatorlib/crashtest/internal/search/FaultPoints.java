@@ -1,9 +1,12 @@
 package io.operatorlib.crashtest.internal.search;
 
+import io.operatorlib.crashtest.internal.run.ResourceStatus;
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.run.StepObjects;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
+import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
@@ -56,7 +59,52 @@ final class FaultPoints {
         if (scenario.faults().contains(FaultKind.MISSED_EVENTS)) {
             IntStream.rangeClosed(1, scenario.steps().size()).forEach(step -> faults.add(Fault.missedEvents(step)));
         }
+        var actions = new ArrayList<>(userActions(references.get(0)));
+        references.forEach(run -> actions.retainAll(userActions(run)));
+        faults.addAll(actions);
         return faults.stream().map(List::of).toList();
+    }
+
+    /** None follow a step that leaves a pod or a Job in a state that would not come again. */
+    private List<Fault> userActions(RunResult run) {
+        var actions = new ArrayList<Fault>();
+        for (int step = 1; step <= scenario.steps().size(); step++) {
+            Step played = scenario.steps().get(step - 1);
+            if (!played.applies() && !played.deletes() && played.action() != Step.Action.DELETE_CHILD) {
+                break;
+            }
+            var objects = new StepObjects(scenario, run.snapshots(), run.activity(), step);
+            actions.add(Fault.inStep(FaultKind.RESTARTED, step));
+            if (!objects.edited().isEmpty()) {
+                actions.add(Fault.inStep(FaultKind.EDIT_REVERTED, step));
+                actions.add(Fault.inStep(FaultKind.EDIT_REFUSED, step));
+            }
+            if (objects.resources().stream().noneMatch(ResourceStatus::isFailed)) {
+                actions.addAll(onWorkingResources(objects, step));
+            }
+        }
+        var deleted = new HashSet<String>();
+        return actions.stream()
+                .filter(action -> scenario.faults().contains(action.kind()) && scenario.allows(action))
+                .filter(action -> action.kind() != FaultKind.CHILD_DELETED || deleted.add(action.anywhere()))
+                .toList();
+    }
+
+    private static List<Fault> onWorkingResources(StepObjects objects, int step) {
+        var actions = new ArrayList<Fault>();
+        if (!objects.resources().isEmpty()) {
+            actions.add(Fault.inStep(FaultKind.RECREATED, step));
+        }
+        objects.restorable().stream()
+                .map(ObjectId::patternOf)
+                .forEach(child -> actions.add(Fault.childDeleted(child.kind(), child.name(), step)));
+        if (!objects.copies(false).isEmpty()) {
+            actions.add(Fault.inStep(FaultKind.COPIED, step));
+        }
+        if (!objects.copies(true).isEmpty()) {
+            actions.add(Fault.inStep(FaultKind.COPIED_TO_NAMESPACE, step));
+        }
+        return actions;
     }
 
     /** No later write repairs the last one. It needs faults of its own where the numbered ones may miss it. */
@@ -72,7 +120,9 @@ final class FaultPoints {
 
     /** Pairs whose second fault hits the recovery from the first, in the same step. */
     List<List<Fault>> pairs(Fault first, RunResult run) {
-        if (first.kind() == FaultKind.STALE_RESTART || first.kind() == FaultKind.KILLED_THEN_DELETED) {
+        if (first.kind() == FaultKind.STALE_RESTART
+                || first.kind().isUserAction()
+                || first.kind() == FaultKind.KILLED_THEN_DELETED) {
             return List.of();
         }
         boolean delivered = !EnumSet.of(
@@ -95,7 +145,7 @@ final class FaultPoints {
                     .count();
             for (FaultKind kind : scenario.faults()) {
                 var fault = new Fault(kind, write, occurrence);
-                if (kind != FaultKind.MISSED_EVENTS
+                if (kind.hitsWrite()
                         && occurrence <= (kind == FaultKind.OUTAGE ? 1 : MAX_OCCURRENCES)
                         && scenario.allows(fault)) {
                     faults.add(fault);

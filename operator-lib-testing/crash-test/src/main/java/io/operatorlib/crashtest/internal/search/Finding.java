@@ -89,7 +89,9 @@ public record Finding(List<Trial> trials) {
 
         boolean sameCause(Clues other) {
             if (first.kind() != Symptom.Kind.WRONG_STATE || other.first.kind() != Symptom.Kind.WRONG_STATE) {
-                return first.equals(other.first);
+                return first.kind() == Symptom.Kind.AFTER_USER_ACTION
+                        ? first.key().equals(other.first.key())
+                        : first.equals(other.first);
             }
             boolean sameOmission = omitted.equals(other.omitted)
                     && (!omitted.isEmpty() || first.key().equals(other.first.key()));

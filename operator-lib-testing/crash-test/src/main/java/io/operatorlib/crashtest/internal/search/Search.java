@@ -136,6 +136,9 @@ public final class Search {
     private String tooLittleTested(List<Trial> trials, boolean replay) {
         List<Trial> counted = trials.stream()
                 .filter(trial -> replay || trial.faults().size() == 1)
+                .filter(trial -> replay
+                        || trial.verdict() != Trial.Verdict.NOT_REACHED
+                        || !trial.faults().get(0).kind().isUserAction())
                 .toList();
         long missed = counted.stream()
                 .filter(trial -> trial.verdict() == Trial.Verdict.NOT_REACHED)

@@ -26,6 +26,8 @@ public record Trial(
         String detail,
         @Nullable Evidence evidence,
         Duration took) {
+    static final String ABSORBED = "perhaps absorbed by the client's retries";
+
     Trial(List<Fault> faults, Verdict verdict, String detail, @Nullable Evidence evidence) {
         this(faults, verdict, detail, evidence, Duration.ZERO);
     }
@@ -89,6 +91,11 @@ public record Trial(
 
     Trial withTime(Duration time) {
         return new Trial(faults, verdict, detail, evidence, time);
+    }
+
+    /** Whether it passed, but nothing shows that the fault reached the operator's code. */
+    public boolean absorbed() {
+        return detail.equals(ABSORBED);
     }
 
     public String name() {

@@ -34,7 +34,7 @@ public record Upgrade(Scenario earlier, Scenario today, ExpectedDisruptions expe
     private static final List<String> KEYS = List.of("from", "then", "expect");
     private static final List<String> OF_A_RELEASE =
             Stream.concat(Launch.KEYS.stream(), Stream.of("setup")).toList();
-    private static final List<String> OF_FAULTS = List.of("faults", "pairs", "repeat", "attempts");
+    private static final List<String> OF_FAULTS = List.of("faults", "userActions", "pairs", "repeat", "attempts");
 
     /** @throws CannotTestException for the first setting that is wrong */
     public static Upgrade read(JsonObject settings, Path directory, Map<String, String> environment) {

@@ -238,7 +238,8 @@ class CrashTestIT {
                         .split(" "));
         List<String> faults =
                 List.of(("killed-after killed-before reply-lost conflict server-error outage stale-watch stale-restart"
-                                + " killed-then-deleted missed-events")
+                                + " killed-then-deleted missed-events"
+                                + " restarted recreated edit-reverted edit-refused child-deleted copied copied-to-namespace")
                         .split(" "));
 
         assertThat(run(List.of("--help"))).isZero();

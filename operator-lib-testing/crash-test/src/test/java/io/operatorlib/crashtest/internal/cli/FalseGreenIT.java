@@ -35,6 +35,15 @@ class FalseGreenIT {
     }
 
     @Test
+    void anOperatorWhoseReconcilesAllFailDoesNotPass() throws IOException {
+        Path scenario = Files.writeString(
+                ExampleRun.copy(folder, "tiny/broken.yaml"),
+                "{command: [python3, tiny.py, broken], setup: [crd.yaml], steps: [apply: gadget-1.yaml]}");
+
+        ExampleRun.of(scenario, List.of()).ends(2, "achieved nothing", "no client");
+    }
+
+    @Test
     void oneSlowReferenceRunHidesNoBug() throws IOException {
         ExampleRun.of(folder, "tiny/slow.yaml", "--only=server-error create configmaps child in step 1")
                 .ends(1, "1. ConfigMap default/child is missing", "omitted:  create configmaps child");

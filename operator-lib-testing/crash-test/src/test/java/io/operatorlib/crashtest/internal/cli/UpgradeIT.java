@@ -80,6 +80,14 @@ class UpgradeIT {
     }
 
     @Test
+    void aReleaseThatExitsOnANewClusterDoesNotPass() throws IOException {
+        edit("tiny.py", "new.py", "\"login\"", "gadget['status'] and 'admin'");
+        edit("tiny.py, shop, v2", "new.py, shop, v2");
+
+        run().ends(2, "today's release on a new cluster: the operator exited", "KeyError");
+    }
+
+    @Test
     void anAddedSecretPassesAlthoughASecretOfTheEarlierSetupIsLeft() throws IOException {
         edit(
                 "tiny.py",

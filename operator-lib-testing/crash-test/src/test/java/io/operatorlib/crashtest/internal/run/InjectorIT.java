@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.util.Config;
 import io.operatorlib.KubeApis;
 import io.operatorlib.crashtest.internal.cluster.TestCluster;
 import io.operatorlib.crashtest.internal.process.RunningOperator;
@@ -18,10 +19,14 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import okhttp3.MediaType;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +111,52 @@ class InjectorIT {
         assertThat(List.of(update("x"), update("x"))).containsExactly(500, 500);
         injector.endLastingFaults();
         assertThat(update("x")).isEqualTo(200);
+    }
+
+    /** Returns the HTTP status and the code in the body, or "none" for no reply. */
+    private String patchAs(String agent) throws IOException {
+        var http = Config.fromConfig(new StringReader(proxy.kubeconfig()));
+        var request =
+                new Request.Builder().url(http.getBasePath() + MAPS + "/a").header("User-Agent", agent);
+        http.getHttpClient().newCall(request.build()).execute().close();
+        request.patch(RequestBody.create("{}", MediaType.get("application/merge-patch+json")));
+        try (var reply = http.getHttpClient()
+                .newBuilder()
+                .retryOnConnectionFailure(false)
+                .build()
+                .newCall(request.build())
+                .execute()) {
+            return reply.code() + "/" + Json.number(0, Json.parse(reply.body().string()), "code");
+        } catch (IOException e) {
+            return "none";
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server-error, 424/500 200/0",
+        "outage, 424/500 424/500 424/500 500/500",
+        "reply-lost, none 424/500 200/0"
+    })
+    void errorsGetPastTheRetriesOfFabric8(String kind, String replies) throws IOException {
+        inject(kind + " patch configmaps a in step 0");
+
+        for (String reply : replies.split(" ", -1)) {
+            assertThat(patchAs("fabric8-kubernetes-client/7.5.2")).isEqualTo(reply);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anErrorMayBeAbsorbedUnlessTheClientReadsBeforeItsRetry(boolean reads) {
+        Injector injector = inject("server-error delete configmaps a in step 0");
+        api.send(ApiRequest.of(Method.DELETE, MAPS + "/a")).close();
+        if (reads) {
+            stored();
+        }
+        api.send(ApiRequest.of(Method.DELETE, MAPS + "/a")).close();
+
+        assertThat(injector.mayBeAbsorbed()).isEqualTo(!reads);
     }
 
     @Test

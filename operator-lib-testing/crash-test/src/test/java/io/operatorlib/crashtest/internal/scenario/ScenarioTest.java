@@ -126,12 +126,18 @@ class ScenarioTest {
         for (int i = 0; i < 1000; i++) {
             List<Fault> faults = random.ints(random.nextInt(3), 0, FaultKind.values().length)
                     .mapToObj(List.of(FaultKind.values())::get)
-                    .map(kind -> kind == FaultKind.MISSED_EVENTS
-                            ? Fault.missedEvents(random.nextInt(20))
-                            : new Fault(
-                                    kind,
-                                    new Write(random.nextInt(20), "patch", "pods/status", "a" + text(random, "b1-.:*")),
-                                    random.nextInt(Fault.LAST, 12)))
+                    .map(kind -> kind == FaultKind.CHILD_DELETED
+                            ? Fault.childDeleted("Role", "a" + text(random, "b1-.:*"), random.nextInt(20))
+                            : !kind.hitsWrite()
+                                    ? Fault.inStep(kind, random.nextInt(20))
+                                    : new Fault(
+                                            kind,
+                                            new Write(
+                                                    random.nextInt(20),
+                                                    "patch",
+                                                    "pods/status",
+                                                    "a" + text(random, "b1-.:*")),
+                                            random.nextInt(Fault.LAST, 12)))
                     .toList();
             assertThat(Fault.parse(Fault.format(faults))).isEqualTo(faults);
         }

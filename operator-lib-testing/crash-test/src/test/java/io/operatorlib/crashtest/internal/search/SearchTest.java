@@ -83,7 +83,8 @@ class SearchTest {
      */
     private static RunResult result(RunPlan plan, String phase, List<Write> writes) {
         JsonObject gadget = Json.parse("{kind: Gadget, metadata: {name: a}}");
-        gadget.addProperty("status", phase.replaceAll("late|missed", "Ready").replaceAll("[+].*", ""));
+        gadget.addProperty(
+                "status", phase.replaceAll("late|missed|absorbed", "Ready").replaceAll("[+].*", ""));
         Stream.of(phase.split("[+]")).skip(1).forEach(field -> gadget.addProperty(field, true));
         Snapshot end = Snapshot.of(List.of(gadget));
         List<Symptom> symptoms = switch (phase) {
@@ -100,10 +101,12 @@ class SearchTest {
                 symptoms,
                 "",
                 !phase.equals("missed"),
+                phase.equals("absorbed"),
                 0,
                 Duration.ofSeconds(phase.equals("late") ? 60 : 0),
                 new Activity(
                         writes,
+                        List.of(),
                         false,
                         List.of(),
                         phase.equals("refused") ? List.of(new FailedRequest("create pods", "", 422)) : List.of(),
@@ -191,6 +194,14 @@ class SearchTest {
     void anOperatorWhoseWriteIsAlwaysRefusedIsNotTested() throws InterruptedException {
         assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> "refused").obstacle())
                 .contains("never succeeds: create pods");
+    }
+
+    @Test
+    void aFaultThatTheClientMayHaveAbsorbedIsReportedAsNotChecked() throws InterruptedException {
+        Scenario scenario = scenario(0, FaultKind.SERVER_ERROR);
+
+        assertThat(new Report(scenario, search(scenario, plan -> "absorbed"), List.of("crash-test")).text())
+                .contains("may have absorbed 1 of the faults", "server-error patch gadgets a in step 0");
     }
 
     @Test

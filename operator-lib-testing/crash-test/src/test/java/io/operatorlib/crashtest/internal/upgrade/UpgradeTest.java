@@ -97,12 +97,19 @@ class UpgradeTest {
 
     private static RunResult run(int stepOfWrite, List<FailedRequest> refused, Symptom... symptoms) {
         var activity = new Activity(
-                List.of(new Write(stepOfWrite, "patch", "gadgets", "a")), false, List.of(), refused, List.of(), "");
+                List.of(new Write(stepOfWrite, "patch", "gadgets", "a")),
+                List.of(),
+                false,
+                List.of(),
+                refused,
+                List.of(),
+                "");
         return new RunResult(
                 Collections.nCopies(2, Snapshot.of(List.of())),
                 List.of(symptoms),
                 "",
                 true,
+                false,
                 0,
                 Duration.ZERO,
                 activity);

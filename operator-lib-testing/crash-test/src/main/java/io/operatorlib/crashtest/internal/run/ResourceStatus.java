@@ -1,7 +1,6 @@
-package io.operatorlib.crashtest.internal.search;
+package io.operatorlib.crashtest.internal.run;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.state.ObjectId;
@@ -50,6 +49,13 @@ public record ResourceStatus(int step, ObjectId object, List<String> values, Lis
         return statuses;
     }
 
+    /** Whether a resource's phase or conditions conventionally mean a failure. */
+    public static boolean isFailed(JsonObject resource) {
+        return !of(0, ObjectId.of(resource), Json.object(resource, "status"))
+                .failures
+                .isEmpty();
+    }
+
     private static ResourceStatus of(int step, ObjectId id, JsonObject status) {
         var values = new ArrayList<String>();
         var failures = new ArrayList<String>();
@@ -81,7 +87,7 @@ public record ResourceStatus(int step, ObjectId object, List<String> values, Lis
      * A resource that is failed after an apply step and does not recover, unless a wait of a step in which it is
      * failed names it.
      */
-    static Optional<ResourceStatus> unintendedFailure(Scenario scenario, RunResult run) {
+    public static Optional<ResourceStatus> unintendedFailure(Scenario scenario, RunResult run) {
         var last = new LinkedHashMap<ObjectId, ResourceStatus>();
         List<ResourceStatus> all = of(scenario, run);
         all.stream()
@@ -102,7 +108,7 @@ public record ResourceStatus(int step, ObjectId object, List<String> values, Lis
     }
 
     /** The wait that declares the failure as intended. */
-    String asWait() {
+    public String asWait() {
         return object.kind() + "/" + object.name() + " " + failures.get(0);
     }
 

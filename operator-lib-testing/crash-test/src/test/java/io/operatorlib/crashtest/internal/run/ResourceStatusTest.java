@@ -1,9 +1,7 @@
-package io.operatorlib.crashtest.internal.search;
+package io.operatorlib.crashtest.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.crashtest.internal.run.Activity;
-import io.operatorlib.crashtest.internal.run.RunResult;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.ScenarioReader;
 import io.operatorlib.internal.json.Json;
@@ -36,9 +34,9 @@ class ResourceStatusTest {
         Snapshot failed = Snapshot.of(List.of(Json.parse("""
                 {apiVersion: 'example.com/v1', kind: Gadget, metadata: {namespace: default, name: a},
                  status: {phase: Failed}}""")));
-        var activity = new Activity(List.of(), false, List.of(), List.of(), List.of(), "");
-        var run =
-                new RunResult(List.of(Snapshot.of(List.of()), failed), List.of(), "", true, 0, Duration.ZERO, activity);
+        var activity = new Activity(List.of(), List.of(), false, List.of(), List.of(), List.of(), "");
+        var run = new RunResult(
+                List.of(Snapshot.of(List.of()), failed), List.of(), "", true, false, 0, Duration.ZERO, activity);
 
         assertThat(ResourceStatus.unintendedFailure(scenario, run).isEmpty()).isEqualTo(excused);
     }

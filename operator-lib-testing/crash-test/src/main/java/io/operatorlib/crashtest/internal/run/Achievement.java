@@ -1,0 +1,149 @@
+package io.operatorlib.crashtest.internal.run;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.crashtest.internal.scenario.CannotTestException;
+import io.operatorlib.crashtest.internal.scenario.FaultKind;
+import io.operatorlib.crashtest.internal.scenario.Scenario;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.testing.internal.state.ObjectId;
+import io.operatorlib.testing.internal.state.Snapshot;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread.
+ *
+ * <p><b>Guarantees.</b> The evidence must hold in every step that applies something. A wait or a check in such a step, or a
+ * new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
+ * container.
+ */
+final class Achievement {
+    /** What the Java Operator SDK, controller-runtime and kopf log for a failed reconcile, and its frame in Java and Python. */
+    private static final Pattern FAILED_RECONCILE = Pattern.compile(
+            "rror during event processing|Reconciler error|failed with an exception|at \\S+\\.reconcile\\(|, in reconcile$");
+
+    private static final Pattern EXCEPTION = Pattern.compile("^(Caused by: )?[\\w.$]+(Exception|Error)(:|$)");
+    private static final Pattern ERROR_IN_STATUS = Pattern.compile("\\wException|(?i:error(message)?\":\"[^\"])");
+
+    /** The time in which a failed reconcile is retried: the Java Operator SDK's fourth pause is 6.75 s. */
+    private static final Duration RETRY = Duration.ofSeconds(7);
+
+    private final Scenario scenario;
+    private final Testbed testbed;
+    private final Supervisor supervisor;
+    private final ClusterView view;
+    private boolean works;
+    private String evidence = "";
+
+    Achievement(Scenario scenario, Testbed testbed, Supervisor supervisor, ClusterView view) {
+        this.scenario = scenario;
+        this.testbed = testbed;
+        this.supervisor = supervisor;
+        this.view = view;
+        // a check may concern only what the operator does before it throws
+        boolean checksCount = scenario.faults().stream().noneMatch(FaultKind::isUserAction);
+        this.works = scenario.steps().stream()
+                .anyMatch(step -> step.applies()
+                        && (!step.waits().isEmpty()
+                                || (checksCount && !step.checks().isEmpty())));
+    }
+
+    /**
+     * Judges a step in which the operator has settled.
+     *
+     * @throws CannotTestException after the last step, if the operator has achieved nothing
+     */
+    void judge(int step) throws IOException, InterruptedException {
+        if (!works && step > 0 && scenario.steps().get(step - 1).applies()) {
+            evidence = findEvidence();
+            works = evidence.isEmpty();
+        }
+        if (step == scenario.steps().size() && !evidence.isEmpty()) {
+            throw new CannotTestException("without any fault, the operator achieved nothing: " + evidence
+                    + "\nIf it does its work all the same, show that with --wait after a step that applies a resource."
+                    + Logs.excerpt(testbed.operator().log()));
+        }
+    }
+
+    private String findEvidence() throws IOException, InterruptedException {
+        if (reportsStatus()) {
+            return "";
+        }
+        if (keepsFailing() && !reportsStatus()) {
+            return "its reconciles keep failing, and no status reports success. "
+                    + findLines(EXCEPTION).stream()
+                            .reduce((earlier, later) -> later)
+                            .orElse("The operator's log has the error, if it has a logging backend.");
+        }
+        return onlyAddsFinalizers()
+                ? "it added a finalizer, but wrote no other object, and not the status that its CRD declares."
+                : "";
+    }
+
+    private boolean reportsStatus() {
+        Snapshot now = view.snapshot(Set.of());
+        var before = new HashMap<String, JsonObject>();
+        now.before().forEach(object -> before.put(Json.uid(object), Json.object(object, "status")));
+        return now.objects().stream().filter(StepObjects::isCustom).anyMatch(object -> {
+            JsonObject status = Json.object(object, "status");
+            return !status.isEmpty()
+                    && !status.equals(before.get(Json.uid(object)))
+                    && !ERROR_IN_STATUS.matcher(status.toString()).find();
+        });
+    }
+
+    /** Whether a retry fails again while the cluster does not change. */
+    private boolean keepsFailing() throws IOException, InterruptedException {
+        List<String> logged = findLines(FAILED_RECONCILE);
+        long begun = System.nanoTime();
+        while (testbed.josdk().allFail().orElse(!logged.isEmpty())) {
+            if (Supervisor.since(begun).compareTo(RETRY) > 0) {
+                return testbed.josdk()
+                        .allFail()
+                        .orElse(!findLines(FAILED_RECONCILE).equals(logged));
+            }
+            if (!supervisor.tick().isEmpty()) {
+                supervisor.settle(scenario.waits().quiet());
+                break;
+            }
+        }
+        return false;
+    }
+
+    private boolean onlyAddsFinalizers() {
+        if (testbed.josdk().allFail().isPresent()
+                || scenario.steps().stream().anyMatch(step -> !step.checks().isEmpty())) {
+            return false;
+        }
+        Snapshot now = view.snapshot(Set.of());
+        List<JsonObject> changed = now.objects().stream()
+                .filter(object -> !now.before().contains(object))
+                .toList();
+        return !changed.isEmpty()
+                && changed.stream()
+                        .allMatch(object -> StepObjects.isCustom(object)
+                                && !object.has("status")
+                                && Json.object(object, "metadata", "annotations")
+                                        .isEmpty()
+                                && !Json.list(object, "metadata", "finalizers").isEmpty()
+                                && declaresStatus(object));
+    }
+
+    private boolean declaresStatus(JsonObject resource) {
+        ObjectId id = ObjectId.of(resource);
+        JsonObject crd = testbed.cluster().client().definition(KindRef.pluralOf(id.kind()) + "." + id.group());
+        return Json.objects(crd, "spec", "versions").stream()
+                .anyMatch(version -> !Json.object(
+                                version, "schema", "openAPIV3Schema", "properties", "status", "properties")
+                        .isEmpty());
+    }
+
+    private List<String> findLines(Pattern pattern) throws IOException {
+        return testbed.operator().log().lines().filter(pattern.asPredicate()).toList();
+    }
+}

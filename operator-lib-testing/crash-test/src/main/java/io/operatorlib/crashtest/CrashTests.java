@@ -194,6 +194,14 @@ public final class CrashTests {
     }
 
     /**
+     * Adds trials in which a user acts: for example, reverts an edit, deletes a child, or applies a copy of a resource. To
+     * pass them, the operator must watch its children.
+     */
+    public CrashTests userActions() {
+        return set("userActions", "true");
+    }
+
+    /**
      * Sets an option of crash-test, such as {@code set("quiet", "5s")} or {@code set("faults", "killed-after", "outage")}.
      * The system property {@code operatorlib.crashtest.KEY} overrides it.
      *

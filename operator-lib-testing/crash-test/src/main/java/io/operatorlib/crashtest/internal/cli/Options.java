@@ -240,6 +240,11 @@ final class Options {
         settings.addProperty("strict", strict);
     }
 
+    @Option(order = 27, names = "--user-actions", description = "Also try what users do, such as deleting a child.")
+    void userActions(boolean wanted) {
+        settings.addProperty("userActions", wanted);
+    }
+
     /** The base of the settings' relative paths. */
     Path directory() {
         return file == null ? Path.of("") : file.resolveSibling("");

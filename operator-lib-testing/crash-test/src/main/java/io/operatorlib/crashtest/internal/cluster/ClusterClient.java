@@ -147,6 +147,30 @@ public final class ClusterClient {
         awaitDefinition(manifest);
     }
 
+    /**
+     * Also writes the status of a custom resource, whose own operator does not run here. The status of a built-in kind
+     * is left to its controller. A status that does not fit the schema is no error, because kubectl accepts that file.
+     */
+    public void applyWithStatus(Manifest manifest) throws InterruptedException {
+        apply(manifest);
+        JsonObject status = Json.object(manifest.object(), "status");
+        if (status.isEmpty()) {
+            return;
+        }
+        KindRef kind = kind(manifest);
+        if (definition(kind.plural() + "." + kind.group()).isEmpty()) {
+            return;
+        }
+        try {
+            // without the subresource, the apply has stored the status
+            sendIfFound(ApiRequest.of(Method.PATCH, path(manifest) + "/status")
+                    .with("fieldManager", FIELD_MANAGER)
+                    .withBody("application/merge-patch+json", "{\"status\":" + status + "}"));
+        } catch (ApiException e) {
+            System.err.println("crash-test: Warning: the status of " + manifest + " is left out: " + e.status());
+        }
+    }
+
     /** Creates an object as Helm does, which ignores unknown fields. One that exists is patched. */
     public void install(Manifest manifest, String namespace) throws InterruptedException {
         KindRef kind = kind(manifest);

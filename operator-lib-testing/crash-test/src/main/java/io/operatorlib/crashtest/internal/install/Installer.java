@@ -55,7 +55,7 @@ public final class Installer {
     public JsonObject install() throws IOException, InterruptedException {
         if (!installation.leadsWebhooks()) {
             for (Manifest manifest : installation.setup()) {
-                cluster.apply(manifest);
+                cluster.applyWithStatus(manifest);
             }
             return new JsonObject();
         }
@@ -87,7 +87,7 @@ public final class Installer {
         }
         for (Manifest manifest : installation.setup()) {
             if (Phase.of(manifest) == phase) {
-                cluster.apply(manifest);
+                cluster.applyWithStatus(manifest);
             }
         }
     }

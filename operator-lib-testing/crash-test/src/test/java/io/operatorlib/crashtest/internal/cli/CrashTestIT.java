@@ -233,7 +233,7 @@ class CrashTestIT {
     void everyOptionAndFaultIsStillThereAndInTheReference() throws IOException {
         List<String> options = List.of(
                 ("--file --crd --setup --apply --delete --env --program --faults --only --pairs --repeat --ignore"
-                                + " --quiet --patience --timeout --parallel --api-server --report --help --version"
+                                + " --quiet --patience --timeout --parallel --api-server --report --help --version --user-actions"
                                 + " --strict --known --attempts --wait --install --container --network --host-port --webhook-port")
                         .split(" "));
         List<String> faults =

@@ -71,6 +71,7 @@ final class SimProcesses {
         var process = new SimProcess(kernel, next, network);
         operators.add(process);
         operatorRuns.add(next);
+        next.markAsOperator();
         next.whenCrashed(() -> {
             operators.remove(process);
             operatorRuns.remove(next);

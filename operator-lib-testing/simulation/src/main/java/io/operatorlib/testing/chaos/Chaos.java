@@ -99,6 +99,11 @@ public final class Chaos {
         }
 
         @Value.Default
+        boolean settledEdits() {
+            return false;
+        }
+
+        @Value.Default
         Path folder() {
             return Path.of("target", "chaos");
         }
@@ -145,6 +150,15 @@ public final class Chaos {
     /** Makes half of the edits in {@link #play(ChaosScenario)} follow within milliseconds, some with late watch events. */
     public Chaos withOvertakingEdits() {
         return new Chaos(settings.withOvertakingEdits(true));
+    }
+
+    /**
+     * Makes {@link #crashPoints(ChaosScenario)} and {@link #missedEvents} let the operator come to rest before each edit, and
+     * compare the state then, too. Otherwise an edit follows as soon as the expectations are true: it can repair what the
+     * fault has broken, or overtake work that the expectations do not mention.
+     */
+    public Chaos withSettledEdits() {
+        return new Chaos(settings.withSettledEdits(true));
     }
 
     /** Sets the folder for the schedules and timelines of failures. The default is {@code target/chaos}. */
@@ -194,11 +208,12 @@ public final class Chaos {
         return report;
     }
 
-    private static <W> Scenario edits(ChaosScenario<W> scenario) {
-        var check = new Check<>(scenario.name(), scenario, List.of(Timing.CONVERGED));
+    private <W> Scenario edits(ChaosScenario<W> scenario) {
+        var check = new Check<>(
+                scenario.name(), scenario, List.of(settings.settledEdits() ? Timing.SETTLED : Timing.CONVERGED));
         return sim -> {
             try (var run = new ScenarioRun<>(scenario)) {
-                run.playEdits(sim, check);
+                run.playEdits(sim, check, settings.settledEdits());
             }
         };
     }
@@ -243,7 +258,24 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; it describes the first failure beside each neighbour
      */
     public ChaosReport neighbours(ChaosScenario<?> scenario) {
-        return new NeighbourRuns<>(scenario, settings.every(), settings.folder()).play();
+        return new TrialRuns<>(scenario, TrialSet.ofNeighbours(), settings.every(), settings.folder()).play();
+    }
+
+    /**
+     * Runs the scenario with each {@link UserAction}, without faults and with a garbage collector. The actions are derived
+     * from the resources' schemas, the scenario's edits and the operator's children, and need no further assertion. The
+     * application must work again afterwards. Where data is at stake, the operator may stop and say so in a condition.
+     *
+     * <pre>{@code
+     * System.out.println(chaos.userActions(scenario).table());
+     * }</pre>
+     *
+     * <p>{@link #every} takes a sample of each action's runs. {@link ChaosReport#missing} names the actions that did not occur.
+     *
+     * @throws ChaosFailure if a run failed; it describes the first failure of each action
+     */
+    public ChaosReport userActions(ChaosScenario<?> scenario) {
+        return new TrialRuns<>(scenario, TrialSet.ofUserActions(), settings.every(), settings.folder()).play();
     }
 
     private ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {

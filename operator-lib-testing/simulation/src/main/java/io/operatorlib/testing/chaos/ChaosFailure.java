@@ -43,7 +43,8 @@ public final class ChaosFailure extends AssertionError {
             throw new UncheckedIOException("cannot write the files of a failure", e);
         }
         var text = new ArrayList<String>();
-        var message = failure.message().lines().toList();
+        var message = result.journal().errors().addTo(failure.message());
+        int details = 1 + result.journal().errors().describe(message.get(0)).size();
         text.add("scenario \"" + scenario.name() + "\" failed with seed " + seed + ": " + message.get(0));
         if (!failure.difference().isEmpty() && !message.get(0).contains(failure.difference())) {
             text.add("  difference from runs without faults: " + failure.difference());
@@ -59,12 +60,13 @@ public final class ChaosFailure extends AssertionError {
         text.add("  replay: "
                 + ReplayCommand.with("-D" + Chaos.REPLAY + "=" + ReplayCommand.quoted(check.name() + "/" + seed) + " -D"
                         + Chaos.SCHEDULE + "=" + (path.matches("[\\w/.-]+") ? path : ReplayCommand.quoted(path))));
+        message.subList(1, details).forEach(error -> text.add("  " + error));
         text.add("  timeline, for a browser: " + timeline.toAbsolutePath());
         if (!result.violated().equals(violated)) {
             text.add("advice: the same seed gave another result. Runs must not share a server or other state, and must"
                     + " take time, threads and random numbers from SimPorts");
         }
-        text.addAll(message.subList(1, message.size()));
+        text.addAll(message.subList(details, message.size()));
         var edits = few.steps().stream()
                 .filter(step -> scenario.editNames().contains(step.name()))
                 .toList();

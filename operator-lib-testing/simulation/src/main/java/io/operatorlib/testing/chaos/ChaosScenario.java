@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,7 +83,7 @@ public final class ChaosScenario<W> {
 
         abstract List<Consumer<W>> cleanups();
 
-        abstract Map<Neighbour, String> absentNeighbours();
+        abstract Map<Enum<?>, String> switchedOff();
 
         @Value.Default
         Exclusions exclusions() {
@@ -360,12 +359,25 @@ public final class ChaosScenario<W> {
      * @param reason why the operator cannot meet it, or need not get along with it; the report repeats it
      */
     public ChaosScenario<W> withoutNeighbour(Neighbour neighbour, String reason) {
+        return switchOff(neighbour, "neighbour", reason);
+    }
+
+    /**
+     * Leaves an action out of {@link Chaos#userActions}.
+     *
+     * @param reason why the operator need not cope with it; the report repeats it
+     */
+    public ChaosScenario<W> withoutUserAction(UserAction action, String reason) {
+        return switchOff(action, "user action", reason);
+    }
+
+    private ChaosScenario<W> switchOff(Enum<?> kind, String noun, String reason) {
         if (reason.isBlank()) {
-            throw new IllegalArgumentException("give the reason why the scenario has no neighbour " + neighbour);
+            throw new IllegalArgumentException("give the reason why the scenario has no " + noun + " " + kind);
         }
-        var absent = new TreeMap<>(parts.absentNeighbours());
-        absent.put(neighbour, reason);
-        return new ChaosScenario<>(parts.withAbsentNeighbours(absent));
+        var reasons = new LinkedHashMap<>(parts.switchedOff());
+        reasons.put(kind, reason);
+        return new ChaosScenario<>(parts.withSwitchedOff(reasons));
     }
 
     /** Releases what the fixture holds outside the simulation, such as a server, after each run, even a failed one. */
@@ -406,8 +418,8 @@ public final class ChaosScenario<W> {
         }));
     }
 
-    Optional<String> whyWithout(Neighbour neighbour) {
-        return Optional.ofNullable(parts.absentNeighbours().get(neighbour));
+    Optional<String> whyWithout(Enum<?> kind) {
+        return Optional.ofNullable(parts.switchedOff().get(kind));
     }
 
     boolean ignoresEffect(String effect) {
@@ -519,7 +531,9 @@ public final class ChaosScenario<W> {
                         () -> run.setUp(sim, world),
                         () -> run.converge(sim, world),
                         scenario.quiet());
-                return body.apply(new UpgradeRun(sim, fixture));
+                R result = body.apply(new UpgradeRun(sim, fixture));
+                run.requireAPlan(sim);
+                return result;
             }
         }
     }

@@ -3,11 +3,14 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.state.Field;
 import io.operatorlib.testing.internal.state.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One check of one scenario: which runs without faults its runs are compared with. Safe for use by several threads. */
 final class Check<W> {
@@ -66,6 +69,16 @@ final class Check<W> {
                 differences(edited, edits, exact ? end::createdOtherwise : end::createdTooMany));
         if (!edited.isEmpty()) {
             requireSameHistory(end, edits);
+        }
+    }
+
+    /** Whether a state passes {@link #requireAsWithoutFaults}. */
+    boolean isAsWithoutFaults(EndState now, List<String> edits) {
+        try {
+            requireAsWithoutFaults(now, edits, false);
+            return true;
+        } catch (SimulationFailure differs) {
+            return false;
         }
     }
 
@@ -138,7 +151,22 @@ final class Check<W> {
         require(
                 Invariants.SAME_AS_FRESH,
                 "the final state differs from a fresh start with the final spec",
-                differences(fresh, edits, end::differences));
+                differences(
+                        fresh,
+                        edits,
+                        runs -> end.withoutHistory()
+                                .differences(runs.stream()
+                                        .map(EndState::withoutHistory)
+                                        .toList())));
+    }
+
+    /** The selected fields that differ between two states of a run. The first state is the result of these edits. */
+    List<String> findChanges(EndState then, EndState now, List<String> edits, Predicate<Field> selected) {
+        return settled.differences(
+                edits,
+                0,
+                runs -> now.findChangedFields(
+                        Stream.concat(Stream.of(then), runs.stream()).toList(), selected));
     }
 
     /** The first difference of a run that did not finish; empty if none is known. */

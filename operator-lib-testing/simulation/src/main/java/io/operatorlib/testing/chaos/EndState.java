@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -12,6 +13,7 @@ import io.operatorlib.testing.internal.checks.SettingsHistory;
 import io.operatorlib.testing.internal.neighbours.Marks;
 import io.operatorlib.testing.internal.state.Consensus;
 import io.operatorlib.testing.internal.state.Difference;
+import io.operatorlib.testing.internal.state.Field;
 import io.operatorlib.testing.internal.state.Flattener;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.state.Passwords;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The objects of a cluster at the end of a run, without Events, Leases, and objects whose owners were deleted. It is
@@ -129,6 +132,40 @@ record EndState(
                         texts.add((counts.found() == 1 ? "there is 1 object in " : "there are " + counts.found() + " ")
                                 + resource + " instead of " + counts.expected() + unexpected(resource, found)));
         return texts;
+    }
+
+    /** The selected fields that differ from the values on which other states agree. The values of Secrets are not shown. */
+    List<String> findChangedFields(List<EndState> others, Predicate<Field> selected) {
+        var consensus = new Consensus(others.stream().map(EndState::state).toList());
+        return consensus.differences(state).stream()
+                .filter(one -> !one.field().path().isEmpty()
+                        && selected.test(one.field())
+                        && !consensus.hasVaryingKey(one.field()))
+                .sorted(BY_FIELD)
+                .map(one -> one.field().object().kind().equals("secrets")
+                        ? one.field() + " has changed"
+                        : formatValue(one.toString()))
+                .toList();
+    }
+
+    /** This state without what a fresh start cannot have: remembered values, and volumes, which their claims stand for. */
+    EndState withoutHistory() {
+        var objects = new HashMap<ObjectId, Map<String, Value>>();
+        state.objects().forEach((id, fields) -> {
+            var kept = new HashMap<>(fields);
+            kept.keySet().removeIf(EndState::isRemembered);
+            if (!id.kind().equals("persistentvolumes") || !fields.containsKey("spec.claimRef.name")) {
+                objects.put(id, kept);
+            }
+        });
+        return new EndState(new State(objects), created, recreated, passwords, pods);
+    }
+
+    private static boolean isRemembered(String path) {
+        String annotations = "metadata.annotations.";
+        return path.startsWith("status.conditions[" + RememberedValues.CONDITION + "]")
+                || (path.startsWith(annotations)
+                        && RememberedValues.isAnnotation(path.substring(annotations.length())));
     }
 
     /** Names the objects of a resource that no run without faults has. */

@@ -1,6 +1,8 @@
 package io.operatorlib.testing.chaos;
 
 import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +91,17 @@ final class FaultFreeRuns<W> {
     private EndState playEdits(long seed, List<String> edits) {
         try (var run = new ScenarioRun<>(scenario);
                 var sim = Sim.seeded(seed)) {
-            return switch (timing) {
-                case CONVERGED -> run.playEdits(sim, edits);
-                case SETTLED -> run.playSettledEdits(sim, edits);
-                case BEFORE_START -> run.playFresh(sim, edits);
-            };
+            try {
+                return switch (timing) {
+                    case CONVERGED -> run.playEdits(sim, edits);
+                    case SETTLED -> run.playSettledEdits(sim, edits);
+                    case BEFORE_START -> run.playFresh(sim, edits);
+                };
+            } catch (SimulationFailure e) {
+                // else the report would have only the errors of the run that is compared with this one
+                var lines = SimInternals.Unstable.journal(sim).errors().addTo(String.valueOf(e.getMessage()));
+                throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
+            }
         } catch (AssertionError e) {
             throw new AssertionError(
                     "scenario \"" + scenario.name() + "\" fails without any fault, seed " + seed + ", edits " + edits

@@ -7,9 +7,11 @@ import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
+import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.checks.ExposureCheck;
 import io.operatorlib.testing.internal.checks.SettingsHistory;
+import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +49,9 @@ final class ScenarioRun<W> implements AutoCloseable {
     private Optional<LoggedRequest> lastChange = Optional.empty();
     private Duration lastChangeAt = Duration.ZERO;
     private Duration begin = Duration.ZERO;
+
+    /** Whether an expectation was false at some time, so that its truth says something about the operator. */
+    private boolean awaited;
 
     ScenarioRun(ChaosScenario<W> scenario) {
         this.scenario = scenario;
@@ -120,10 +125,10 @@ final class ScenarioRun<W> implements AutoCloseable {
     }
 
     /** Makes each of the scenario's edits once, in a simulation that injects one fault, and compares the result. */
-    void playEdits(Sim sim, Check<W> check) {
+    void playEdits(Sim sim, Check<W> check, boolean settled) {
         EndState end;
         try {
-            end = playEdits(sim, scenario.editNames());
+            end = settled ? playComparedEdits(sim, check) : playEdits(sim, scenario.editNames());
         } catch (SimulationFailure e) {
             String difference = e.invariant().equals(Invariants.CONVERGES) ? difference(check) : "";
             if (difference.isEmpty()) {
@@ -134,6 +139,20 @@ final class ScenarioRun<W> implements AutoCloseable {
             throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
         }
         check.requireAsWithoutFaults(end, edited, true);
+    }
+
+    /** Requires the state of runs without faults before each edit. An operator that is late gets as much time as at the end. */
+    private EndState playComparedEdits(Sim sim, Check<W> check) {
+        W world = start(sim);
+        for (String edit : scenario.editNames()) {
+            sim.pass(SETTLED);
+            if (!check.isAsWithoutFaults(state(world), edited)) {
+                sim.pass(SETTLED.plus(scenario.quiet()));
+                compare(check, world);
+            }
+            edit(sim, world, edit);
+        }
+        return finish(sim, world);
     }
 
     /** Like {@link #playEdits(Sim, List)}, but lets the operator come to rest before each edit. */
@@ -209,6 +228,13 @@ final class ScenarioRun<W> implements AutoCloseable {
         check.requireAsWithoutFaults(state(world), edited, false);
     }
 
+    /** Records the current state. Runs without faults tell which of its values are random. */
+    ScenarioSteps.Baseline recordBaseline(Check<W> check, W world) {
+        EndState then = state(world);
+        List<String> edits = List.copyOf(edited);
+        return selected -> check.findChanges(then, state(world), edits, selected);
+    }
+
     /**
      * Begins a step, and returns what ends it.
      *
@@ -264,6 +290,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         present = world;
         history = Optional.of(new SettingsHistory(scenario.cluster(world), scenario.exclusions()::has));
         OrphanCheck.in(sim, scenario.cluster(world));
+        EscalationCheck.in(sim, scenario.cluster(world));
         ExposureCheck.in(sim, scenario.cluster(world), scenario.exclusions()::has);
         sim.always(Invariants.NO_ESCAPED_EXCEPTION, () -> {
             if (!sim.escaped().isEmpty()) {
@@ -297,7 +324,11 @@ final class ScenarioRun<W> implements AutoCloseable {
 
     /** Waits until the expectations are true. */
     void converge(Sim sim, W world) {
-        sim.eventually(scenario.convergence(), scenario.expected(), () -> scenario.isAsExpected(world));
+        sim.eventually(scenario.convergence(), scenario.expected(), () -> {
+            boolean met = scenario.isAsExpected(world);
+            awaited |= !met;
+            return met;
+        });
         rememberPasswords();
     }
 
@@ -313,6 +344,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         }
         sim.eventually(scenario.convergence(), "the operator runs again", sim::operatorRuns);
         sim.pass(SETTLED);
+        requireAPlan(sim);
         sim.quiet(scenario.quiet());
         converge(sim, world);
         var forbidden = scenario.cluster(world).roleUse().forbidden();
@@ -321,6 +353,19 @@ final class ScenarioRun<W> implements AutoCloseable {
                     Invariants.PERMISSIONS, "the operator's roles do not allow: " + forbidden, null);
         }
         return state(world);
+    }
+
+    /** Fails if every reconcile has thrown, unless the scenario has waited for what the operator made of that. */
+    void requireAPlan(Sim sim) {
+        if (!awaited && SimInternals.Unstable.journal(sim).errors().hasEveryReconcileThrown()) {
+            String message = "the operator achieved nothing: every reconcile threw an exception\n"
+                    + "advice: if that is intended, expect the condition that reports it with ChaosScenario.eventually";
+            throw new SimulationFailure(
+                    Invariants.PROGRESS,
+                    String.join(
+                            "\n", SimInternals.Unstable.journal(sim).errors().addTo(message)),
+                    null);
+        }
     }
 
     private EndState state(W world) {

@@ -47,9 +47,12 @@ final class BugExceptions {
                 : "";
     }
 
-    /** The code position that threw an exception; empty if it is not known. */
+    /** The code position outside the JDK that threw an exception; empty if it is not known. */
     static String place(Throwable thrown) {
-        var stack = thrown.getStackTrace();
-        return stack.length == 0 ? "" : " at " + stack[0];
+        return Stream.of(thrown.getStackTrace())
+                .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)[.].*"))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
     }
 }

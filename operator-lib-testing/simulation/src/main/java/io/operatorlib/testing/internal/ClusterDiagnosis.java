@@ -48,8 +48,12 @@ public final class ClusterDiagnosis {
         List<String> notTrue = Json.objects(object, "status", "conditions").stream()
                 .filter(condition -> !Json.text(condition, "status").equals("True"))
                 .map(condition -> Json.text(condition, "type") + "=" + Json.text(condition, "status") + ": "
-                        + Json.text(condition, "reason"))
+                        + Json.text(condition, "reason") + quote(Json.text(condition, "message")))
                 .toList();
         return notTrue.isEmpty() ? "" : " " + notTrue;
+    }
+
+    private static String quote(String message) {
+        return message.isEmpty() ? "" : " (" + message.replace('\n', ' ') + ")";
     }
 }

@@ -8,10 +8,10 @@ import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * each of these points.
  */
 public final class InjectionRuns {
-    /** The system property that runs one injection point only and prints its event log: {@code scenario/seed/number:WAY}. */
+    /** The system property that runs one injection point only and writes its event log to a file: {@code scenario/seed/number:WAY}. */
     public static final String REPLAY = "operatorlib.sim.replay";
 
     /** The system property that injects faults at every n-th point only, for a quick check. The report then says so. */
@@ -209,10 +209,11 @@ public final class InjectionRuns {
     }
 
     private Optional<String> playOnce(SimThreads threads, Optional<InjectionPoint> point, Consumer<Sim> read) {
-        boolean printed = replayed()
+        boolean logged = replayed()
                 .filter(wanted -> point.isPresent() || wanted.equals(NO_FAULT))
                 .isPresent();
-        var sim = start.run(threads, seed, point, printed ? stdout()::println : null);
+        var events = new ArrayList<String>();
+        var sim = start.run(threads, seed, point, logged ? events::add : null);
         @Nullable String failure = null;
         try {
             scenario.play(sim);
@@ -232,7 +233,23 @@ public final class InjectionRuns {
         } catch (SimulationFailure e) {
             failure = failure == null ? e.getMessage() : failure;
         }
+        if (logged) {
+            writeEvents(name + "/" + seed + "/" + point.map(Object::toString).orElse(NO_FAULT), events);
+        }
         return Optional.ofNullable(failure);
+    }
+
+    @SuppressWarnings("SystemOut") // a replay that passes has no failure that could name the file
+    private static void writeEvents(String run, List<String> events) {
+        Path folder = Path.of("target", "chaos").toAbsolutePath();
+        Path file = folder.resolve(run.replaceAll("\\W+", "-") + ".log");
+        try {
+            Files.createDirectories(folder);
+            Files.write(file, events);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the events of the replay", e);
+        }
+        System.out.println("the " + events.size() + " events of " + run + " are in " + file);
     }
 
     private String report(Sim sim, Optional<InjectionPoint> point, Throwable e) {
@@ -242,7 +259,7 @@ public final class InjectionRuns {
                 .map(one -> journal.stepOf(one.number()))
                 .filter(step -> !step.isEmpty())
                 .ifPresent(step -> lines.add("plan step: " + step));
-        var message = describe(e).lines().toList();
+        var message = journal.errors().addTo(describe(e));
         // the waiting threads of a run that does not converge are many, and tell the least
         Predicate<String> aboutThread = line -> line.matches(" {2}\\S.*#\\d+ waits for .*");
         message.stream().filter(aboutThread.negate()).forEach(line -> lines.add(line.replaceFirst("^ {2}", "")));
@@ -262,10 +279,6 @@ public final class InjectionRuns {
         var wanted = System.getProperty(REPLAY, "");
         var prefix = name + "/" + seed + "/";
         return wanted.startsWith(prefix) ? Optional.of(wanted.substring(prefix.length())) : Optional.empty();
-    }
-
-    private static PrintStream stdout() {
-        return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     }
 
     private static void join(Thread worker) {

@@ -70,6 +70,12 @@ public final class Journal {
     private final List<Entry> effects = new ArrayList<>();
     private final List<String> actions = new ArrayList<>();
     private final GeneratedValues generated = new GeneratedValues();
+    private final OperatorErrors errors = new OperatorErrors(generated);
+
+    /** What the operator has thrown, and what was refused. */
+    public OperatorErrors errors() {
+        return errors;
+    }
 
     /** The values that reports must not show. */
     public GeneratedValues generated() {

@@ -22,6 +22,7 @@ public final class ProcessRun {
     private boolean frozen;
     private Supplier<String> lastException = () -> "";
     private boolean crashed;
+    private boolean operator;
 
     /** A process that has started. Its threads are forked by its scheduler. */
     public ProcessRun(Kernel kernel, String name, SplittableRandom random) {
@@ -34,6 +35,15 @@ public final class ProcessRun {
     /** The program's name with the number of its start, for example {@code operator-2}. */
     public String name() {
         return name;
+    }
+
+    /** Marks the process as a replica of the operator under test. */
+    public void markAsOperator() {
+        operator = true;
+    }
+
+    boolean isOperator() {
+        return operator;
     }
 
     /** Whether the process has ended. */
@@ -97,7 +107,8 @@ public final class ProcessRun {
 
     /** Records an exception that the program threw and a library caught. */
     void caught(String where, Throwable thrown) {
-        lastException = () -> "last exception: " + where + " threw " + thrown + "\n" + BugExceptions.advice(thrown);
+        lastException =
+                () -> OperatorErrors.EXCEPTION + where + " threw " + thrown + "\n" + BugExceptions.advice(thrown);
     }
 
     /** Lines about the last such exception, for a report; empty if there was none. */

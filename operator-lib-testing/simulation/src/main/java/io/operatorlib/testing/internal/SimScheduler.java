@@ -64,6 +64,9 @@ final class SimScheduler implements Scheduler, StepListener {
     public void caught(String where, Throwable thrown) {
         kernel.enter(process);
         process.caught(where, thrown);
+        if (process.isOperator()) {
+            kernel.journal().errors().addException(where, thrown);
+        }
         kernel.caught(where, thrown);
     }
 
@@ -78,6 +81,9 @@ final class SimScheduler implements Scheduler, StepListener {
         kernel.current().resource = resource;
         kernel.current().step = step;
         kernel.journal().addStep(step);
+        if (process.isOperator()) {
+            kernel.journal().errors().addStep(step);
+        }
     }
 
     private final class SimGate implements Gate {

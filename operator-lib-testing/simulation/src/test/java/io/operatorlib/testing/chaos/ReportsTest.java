@@ -165,4 +165,54 @@ class ReportsTest {
         Chaos.of(1).play(talkative);
         assertThat(log.list).extracting(ILoggingEvent::getMessage).contains("operator");
     }
+
+    @Test
+    void anOperatorThatAlwaysThrowsFailsUnlessTheScenarioExpectsThat(@TempDir Path folder) {
+        var chaos = Chaos.of(1).faults(0).edits(0).every(100).into(folder);
+        var broken = ChaosScenario.of(
+                        "broken",
+                        Shops.program(ports -> Shops.controller().reconcile(seen -> {
+                            throw new UncheckedIOException(new IOException("no template"));
+                        })))
+                .given(Shops.KIND, "books", new Shops.Spec("plain", false))
+                .ignoreEffects("*/events*");
+
+        for (Runnable check : List.<Runnable>of(
+                () -> chaos.crashPoints(broken),
+                () -> chaos.play(broken),
+                () -> chaos.neighbours(broken),
+                () -> chaos.userActions(broken))) {
+            assertThat(failureOf(check)).contains("achieved nothing", "no template", "ReportsTest.java");
+        }
+        chaos.play(broken.eventually(
+                "the error is reported",
+                cluster -> cluster.get(Shops.BOOKS).toString().contains("no template")));
+    }
+
+    @Test
+    void aRefusedWriteIsInTheFirstLines(@TempDir Path folder) {
+        var chaos = Chaos.of(1).into(folder);
+        var invalid = Shops.scenario(
+                "invalid",
+                seen -> seen.spec().cache()
+                        ? withPage(seen, Status.NONE)
+                        : withPage(seen, Status.NONE)
+                                .apply(Shops.themed(seen, "extra").data(Map.of("no spaces", "x"))));
+
+        for (Runnable check : List.<Runnable>of(
+                () -> chaos.crashPoints(invalid), () -> chaos.freshStarts(invalid), () -> chaos.neighbours(invalid))) {
+            assertThat(failureOf(check)).contains("last refused write: PATCH", "books-extra with 422", "no spaces");
+        }
+    }
+
+    @Test
+    void aReplayedCrashPointWritesItsEventsToAFile() throws IOException {
+        Path file = Path.of("target/chaos/logged-1-2-BEFORE-PT45S.log");
+        Files.deleteIfExists(file);
+        System.setProperty(InjectionRuns.REPLAY, "logged/1/2:BEFORE");
+
+        assertThat(Chaos.of(1).crashPoints(Shops.sound("logged")).orThrow().runs())
+                .isEqualTo(1);
+        assertThat(file).content().contains("crash of operator-1");
+    }
 }

@@ -154,6 +154,8 @@ public final class Effects {
         }
         if (isOperator() && status < FIRST_FAILURE) {
             kernel.journal().generated().recordWrite(request, answer);
+        } else if (isOperator()) {
+            kernel.journal().errors().addAnswer(request, status, answer);
         }
         repeated.ifPresent(all -> all.wrote(request, status, answer, counts(request)));
     }

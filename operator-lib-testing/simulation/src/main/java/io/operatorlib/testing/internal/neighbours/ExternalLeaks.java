@@ -48,7 +48,7 @@ final class ExternalLeaks {
         List<String> unmet = stage.scenario.unmet();
         List<String> excused = unmet.isEmpty()
                 ? unmet
-                : stage.scenario.unmetAfter(this::playWithoutOperator).orElse(unmet);
+                : stage.scenario.inAnotherRun(this::playWithoutOperator).orElse(unmet);
         if (!excused.containsAll(unmet)) {
             stage.sim.pass(stage.scenario.convergence()); // a periodic cleanup needs no finalizer
         }
@@ -73,7 +73,7 @@ final class ExternalLeaks {
         }
     }
 
-    private void playWithoutOperator(Stage other) {
+    private List<String> playWithoutOperator(Stage other) {
         other.leaveScenario();
         other.sim.pass(Stage.STARTUP);
         other.sim.begin(new ApiFault.Partition());
@@ -86,5 +86,6 @@ final class ExternalLeaks {
             }
         }
         other.delete(resources, "Background");
+        return other.scenario.unmet();
     }
 }

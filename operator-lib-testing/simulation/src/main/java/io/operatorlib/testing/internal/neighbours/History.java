@@ -71,6 +71,8 @@ final class History {
     private final Set<String> descendants = new LinkedHashSet<>();
     private final Map<String, Change> disowned = new HashMap<>();
     private final List<Consumer<Change>> listeners = new ArrayList<>();
+    private final Map<ObjectId, JsonObject> firstVersions = new HashMap<>();
+    private final List<ObjectId> created = new ArrayList<>();
     private boolean setUp;
 
     History(SimCluster cluster, NeighbourApi api) {
@@ -135,6 +137,7 @@ final class History {
 
     private void store(ObjectId id, JsonObject object) {
         objects.put(id, object);
+        firstVersions.putIfAbsent(id, object);
         byUid.put(Json.uid(object), id);
     }
 
@@ -146,6 +149,9 @@ final class History {
         }
         if (before == null && ((change.byOperator() && setUp) || owners(after).anyMatch(descendants::contains))) {
             descendants.add(uid);
+        }
+        if (before == null && (descendants.contains(uid) || change.id().isClaim())) {
+            created.add(change.id());
         }
         if (before != null && owners(after).count() < owners(before).count()) {
             disowned.put(uid, change);
@@ -198,6 +204,16 @@ final class History {
     /** The UIDs of all children so far and of what they have owned, directly or not, in the order of their creation. */
     List<String> descendants() {
         return List.copyOf(descendants);
+    }
+
+    /** All descendants and claims so far, in the order of their creation. The claims of a StatefulSet have no owner. */
+    List<ObjectId> created() {
+        return List.copyOf(created);
+    }
+
+    /** An object as it was created first. */
+    JsonObject firstVersion(ObjectId id) {
+        return Objects.requireNonNull(firstVersions.get(id));
     }
 
     /** The change by which an object lost an owner. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A neighbour's client. It calls the API server directly: no other thread runs between its read and its write. */
@@ -87,6 +88,25 @@ final class NeighbourApi {
     /** Creates an object with the content, labels and annotations of a manifest, and tells whether that was accepted. */
     boolean create(ObjectId id, JsonObject manifest) {
         return write(creation(id, manifest));
+    }
+
+    /** Creates an object from an export, with all its annotations and finalizers, and tells whether that was accepted. */
+    boolean createFromExport(ObjectId id, JsonObject export) {
+        JsonObject object = export.deepCopy();
+        JsonObject meta = Json.object(object, "metadata");
+        meta.keySet().retainAll(Set.of("labels", "annotations", "finalizers"));
+        meta.addProperty("name", id.name());
+        return write(ApiRequest.of(ApiRequest.Method.POST, collection(id)).withBody(JSON, object.toString()));
+    }
+
+    /** The schema of a custom resource's spec; empty for a built-in kind. */
+    JsonObject specSchema(ObjectId id) {
+        return kind(id.resource()).flatMap(ServedKind::definition).stream()
+                .flatMap(crd -> Json.objects(crd, "spec", "versions").stream())
+                .filter(version -> Json.flag(version, "storage"))
+                .map(version -> Json.object(version, "schema", "openAPIV3Schema", "properties", "spec"))
+                .findFirst()
+                .orElseGet(JsonObject::new);
     }
 
     /** Whether the API server would create such an object. */

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.state.Field;
 import java.util.Comparator;
 
 /**
@@ -21,6 +22,38 @@ record ObjectId(String resource, String namespace, String name) implements Compa
         // the namespace of a request for a namespace is its name
         String namespace = request.qualifiedResource().equals("namespaces") ? "" : request.namespace();
         return new ObjectId(request.qualifiedResource(), namespace, request.name());
+    }
+
+    boolean isPod() {
+        return resource.equals("pods");
+    }
+
+    boolean isJob() {
+        return resource.equals("jobs.batch");
+    }
+
+    boolean isSecret() {
+        return resource.equals("secrets");
+    }
+
+    boolean isClaim() {
+        return resource.equals("persistentvolumeclaims");
+    }
+
+    boolean isWorkload() {
+        return Survey.WORKLOADS.contains(resource);
+    }
+
+    /** Whether the deletion of the object destroys an application's data. */
+    boolean isStorage() {
+        return isClaim() || resource.equals("persistentvolumes") || resource.equals("namespaces");
+    }
+
+    static ObjectId holding(Field field) {
+        return new ObjectId(
+                field.object().kind(),
+                field.object().namespace(),
+                field.object().name());
     }
 
     ObjectId named(String other) {

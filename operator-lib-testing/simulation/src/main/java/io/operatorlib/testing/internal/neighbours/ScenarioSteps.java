@@ -1,9 +1,11 @@
 package io.operatorlib.testing.internal.neighbours;
 
+import io.operatorlib.testing.internal.state.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The steps of one run of a scenario, between which a neighbour can act. Each throws if a check fails. */
 public interface ScenarioSteps {
@@ -22,8 +24,20 @@ public interface ScenarioSteps {
     /** The names of the expectations that are false now, or throw. This does not fail the run. */
     List<String> unmet();
 
-    /** The same at the end of another run; empty if that run fails. */
-    Optional<List<String>> unmetAfter(Consumer<Stage> otherRun);
+    /** The result of a function in a new run of the scenario; empty if that run fails. */
+    <R> Optional<R> inAnotherRun(Function<Stage, R> otherRun);
+
+    /** An earlier state of this run. */
+    interface Baseline {
+        /** The selected fields that have another value now, apart from ignored and random ones. */
+        List<String> findChanges(Predicate<Field> selected);
+    }
+
+    /** Records the present state, which only the setup and edits have led to. */
+    Baseline recordBaseline();
+
+    /** Whether the scenario leaves a field out of its comparisons. */
+    boolean ignoresField(String resource, String path);
 
     /** Runs the setup, and does not wait. */
     void beginSetup();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * work: a condition may say why it does not.
  */
 public final class SecondResources {
-    private static final String OTHER_NAMESPACE = "other-team";
+    static final String OTHER_NAMESPACE = "other-team";
 
     /** The greatest length of any name in Kubernetes. */
     private static final int LONGEST = 253;

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.engine.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -8,6 +9,7 @@ import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
 import java.time.Duration;
@@ -59,6 +61,8 @@ public final class Stage {
     private Duration lastChangeAt = Duration.ZERO;
     private Optional<String> violation = Optional.empty();
     private String remark = "";
+    private boolean followsScenario = true;
+    private int editsMade;
     private final List<String> notChecked = new ArrayList<>();
     private Optional<String> impossible = Optional.empty();
 
@@ -155,6 +159,48 @@ public final class Stage {
         sim.pass(SETTLED);
     }
 
+    /** Runs the setup and the first edits, as the {@link Survey} did. */
+    void playUntil(Phase phase) {
+        setUp();
+        phase.edits().forEach(edit -> edit(edit, () -> {}));
+    }
+
+    /** The edits that have been made and waited for. */
+    List<String> editsMade() {
+        return scenario.edits().subList(0, editsMade);
+    }
+
+    /** Whether the cluster should have the state that the scenario's edits lead to. */
+    public boolean followsScenario() {
+        return followsScenario;
+    }
+
+    /** Waits until the operator rests and a check finds no problem. Fails the run with the problem that stays. */
+    void awaitNoProblem(Supplier<Optional<String>> check) {
+        Duration end = sim.elapsed().plus(scenario.convergence());
+        Optional<String> problem;
+        do {
+            awaitRest(SETTLED);
+            problem = check.get();
+        } while (problem.isPresent() && sim.elapsed().compareTo(end) < 0);
+        requireNo(problem);
+    }
+
+    /** Fails the run with a problem, and with what the resources report. */
+    void requireNo(Optional<String> problem) {
+        require(problem.isEmpty(), () -> problem.orElseThrow() + "\n" + ClusterDiagnosis.of(cluster));
+    }
+
+    /** The first expectation of the scenario that is not true, as a problem. */
+    Optional<String> findUnmet() {
+        return scenario.unmet().stream().findFirst().map(name -> "not true: " + name);
+    }
+
+    /** Records that the run passes although the application does not work, because the operator says so. */
+    void passByReporting(String report) {
+        remark = " (passed only by reporting " + report + ")";
+    }
+
     /** Runs the setup and all edits, and runs something after each. */
     void play(Runnable afterEach) {
         setUp();
@@ -189,11 +235,13 @@ public final class Stage {
         scenario.edit(edit);
         scenario.converge();
         sim.pass(SETTLED);
+        editsMade++;
         after.run();
     }
 
     /** Ends the invariants of the scenario, before a neighbour adds or deletes resources that they do not know of. */
     void leaveScenario() {
+        followsScenario = false;
         SimInternals.retainInvariants(
                 sim,
                 Set.of(
@@ -237,7 +285,7 @@ public final class Stage {
         if (reportsProblem(resource, usualConditions)) {
             var unusual = new TreeMap<>(history.conditions(resource));
             unusual.entrySet().removeAll(usualConditions.entrySet());
-            remark = " (passed only by reporting " + (unusual.isEmpty() ? "a Warning Event" : unusual.toString()) + ")";
+            passByReporting(unusual.isEmpty() ? "a Warning Event" : unusual.toString());
         }
     }
 
@@ -276,7 +324,7 @@ public final class Stage {
         var left = new ArrayList<String>();
         for (String uid : uids) {
             history.find(uid)
-                    .filter(id -> !id.resource().startsWith("persistentvolume"))
+                    .filter(id -> !id.resource().startsWith("persistentvolume") && !isRetainedPassword(id))
                     .filter(id -> !scenario.ignoresObject(id.resource(), id.name()))
                     .ifPresent(id -> left.add(id + whyLeft(uid, history.get(id).orElseThrow())));
         }
@@ -285,6 +333,15 @@ public final class Stage {
                 () -> "left behind after the deletion of " + deleted + ": "
                         + left.stream().limit(SHOWN).collect(Collectors.joining("\nalso: "))
                         + "\nadvice: if that is intended, declare it with ChaosScenario.ignoreObjects");
+    }
+
+    /** Whether a generated Secret is retained beside claims, as the library demands. */
+    private boolean isRetainedPassword(ObjectId id) {
+        JsonObject first = history.firstVersion(id);
+        return Json.at(first, "metadata", "annotations", FieldTakeover.GENERATED_KEYS) != null
+                && History.owners(first).findAny().isEmpty()
+                && history.created().stream()
+                        .anyMatch(other -> other.isClaim() && history.get(other).isPresent());
     }
 
     private String whyLeft(String uid, JsonObject object) {

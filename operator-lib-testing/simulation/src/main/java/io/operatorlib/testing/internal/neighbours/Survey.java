@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param watched the resources that it lists or watches
  * @param runsPods whether any pod or pod template that runs without end was created
  * @param replicas how many of its processes run
+ * @param phases the states after the setup and after each edit
  */
 public record Survey(
         List<ObjectId> resources,
@@ -28,7 +29,8 @@ public record Survey(
         List<Write> writes,
         Set<String> watched,
         boolean runsPods,
-        int replicas) {
+        int replicas,
+        List<Phase> phases) {
     static final Set<String> WORKLOADS = Set.of("deployments.apps", "statefulsets.apps", "daemonsets.apps");
 
     /** @param verb {@code created}, {@code changed} or {@code deleted} */
@@ -46,7 +48,7 @@ public record Survey(
         var kinds = new TreeSet<String>();
         var children = new ArrayList<ObjectId>();
         var runsPods = new AtomicBoolean();
-        var first = new AtomicBoolean(true);
+        var phases = new ArrayList<Phase>();
         stage.cluster.server().observe(request -> {
             if (stage.cluster.isByOperator(request) && Set.of("list", "watch").contains(request.verb())) {
                 watched.add(request.qualifiedResource());
@@ -65,7 +67,8 @@ public record Survey(
         });
         stage.play(() -> {
             stage.history.resources().forEach(id -> kinds.add(id.resource()));
-            if (first.getAndSet(false)) {
+            phases.add(Phase.of(stage));
+            if (phases.size() == 1) {
                 stage.history.resources().forEach(id -> resources.putIfAbsent(id.resource(), id));
                 children.addAll(stage.history.children());
             }
@@ -78,7 +81,8 @@ public record Survey(
                 List.copyOf(writes),
                 watched,
                 runsPods.get(),
-                stage.sim.operators().size());
+                stage.sim.operators().size(),
+                phases);
         stage.scenario.finish();
         return survey;
     }

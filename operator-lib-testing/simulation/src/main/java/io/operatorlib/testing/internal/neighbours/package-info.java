@@ -1,4 +1,4 @@
-/** The neighbours of an operator in a simulated cluster, and the checks that it gets along with them. */
+/** The neighbours and the users of an operator in a simulated cluster, and the checks that it copes with them. */
 @NullMarked
 package io.operatorlib.testing.internal.neighbours;
 

@@ -2,20 +2,14 @@ package io.operatorlib.testing.chaos;
 
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.ReplayCommand;
-import io.operatorlib.testing.internal.neighbours.Deletions;
-import io.operatorlib.testing.internal.neighbours.LaggingStandby;
-import io.operatorlib.testing.internal.neighbours.OtherController;
-import io.operatorlib.testing.internal.neighbours.Refusals;
 import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
-import io.operatorlib.testing.internal.neighbours.SecondResources;
-import io.operatorlib.testing.internal.neighbours.SidecarWebhook;
 import io.operatorlib.testing.internal.neighbours.Stage;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import io.operatorlib.testing.internal.neighbours.Trial;
-import io.operatorlib.testing.internal.neighbours.UnrelatedObjects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -35,35 +29,35 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scenario beside its neighbours.
+ * Runs a scenario beside its neighbours, or with the actions of users.
  *
- * <p><b>Flow.</b> A run without neighbours gives a {@link Survey} → each neighbour derives its trials from that → each trial
- * is one run with the same seed.
+ * <p><b>Flow.</b> An undisturbed run gives a {@link Survey} → each source of the {@link TrialSet} derives its trials from
+ * that → each trial is one run with the same seed.
  *
- * <p><b>Guarantees.</b> A trial whose neighbour did not occur fails, or is reported with the reason. It never counts as passed.
+ * <p><b>Guarantees.</b> A trial that did not take place fails, or is reported with the reason. It never counts as passed.
  */
-final class NeighbourRuns<W> {
+final class TrialRuns<W> {
     private static final long SEED = 1;
-
-    /** What a neighbour may add to the time of a change: its own duration, and the back-off that it causes. */
-    private static final Duration DELAY = Duration.ofMinutes(10);
 
     private final ChaosScenario<W> scenario;
     private final Check<W> reference;
+    private final TrialSet set;
     private final int every;
     private final Path folder;
 
-    private record Planned(Neighbour neighbour, int number, Trial trial) {}
+    private record Planned(Enum<?> kind, int number, Trial trial) {}
 
-    /** @param impossible why the neighbour did not occur */
+    /** @param impossible why the trial did not take place */
     private record Result(RunResult run, Optional<String> impossible, String remark, List<String> notChecked) {}
 
-    NeighbourRuns(ChaosScenario<W> scenario, int every, Path folder) {
-        this.scenario = scenario.convergesWithin(scenario.convergence().plus(DELAY))
+    TrialRuns(ChaosScenario<W> scenario, TrialSet set, int every, Path folder) {
+        this.set = set;
+        this.scenario = scenario.convergesWithin(scenario.convergence().plus(set.delay()))
                 .afterFixture((sim, cluster) -> cluster.collectGarbage());
         this.reference = new Check<>(
                 scenario.name(),
@@ -71,26 +65,6 @@ final class NeighbourRuns<W> {
                 List.of(FaultFreeRuns.Timing.SETTLED));
         this.every = Integer.getInteger(InjectionRuns.EVERY, every);
         this.folder = folder;
-    }
-
-    /** How a neighbour's trials are derived, and why there may be none. */
-    private record Source(Function<Survey, List<Trial>> trials, String whyNone) {}
-
-    private static Source source(Neighbour neighbour) {
-        String noResource = "the operator reconciles no object of the setup";
-        return switch (neighbour) {
-            case SECOND_RESOURCE -> new Source(SecondResources::colliding, noResource);
-            case LONGEST_NAME -> new Source(SecondResources::longest, noResource);
-            case OTHER_CONTROLLER -> new Source(OtherController::trials, noResource);
-            case SIDECAR -> new Source(SidecarWebhook::trials, "the scenario has no pods that run without end");
-            case REFUSAL -> new Source(Refusals::trials, "the operator writes only its own resources");
-            case GARBAGE_COLLECTOR -> new Source(Deletions::collected, noResource);
-            case NEW_UID -> new Source(Deletions::recreated, noResource);
-            case UNRELATED_OBJECTS ->
-                new Source(UnrelatedObjects::trials, "the operator watches only its own resources");
-            case LAGGING_STANDBY ->
-                new Source(LaggingStandby::trials, "the scenario has one replica, or the operator has no children");
-        };
     }
 
     ChaosReport play() {
@@ -103,26 +77,26 @@ final class NeighbourRuns<W> {
             results.put(i, play(planned.get(i).trial().play(), null));
             return true;
         });
-        var failed = new EnumMap<Neighbour, Planned>(Neighbour.class);
+        var failed = new LinkedHashMap<Enum<?>, Planned>();
         var times = new TreeMap<String, Integer>();
         var rows = new ArrayList<String>();
         for (int i = 0; i < planned.size(); i++) {
             Planned one = planned.get(i);
             Result result = Objects.requireNonNull(results.get(i), "a run has ended its thread");
             if (result.run().failure().isPresent()) {
-                failed.putIfAbsent(one.neighbour(), one);
+                failed.putIfAbsent(one.kind(), one);
             } else if (result.impossible().isPresent()) {
-                missing.add(one.neighbour() + ": " + result.impossible().get());
+                missing.add(one.kind() + ": " + result.impossible().get());
             } else {
-                times.merge(one.neighbour().name(), 1, Integer::sum);
-                rows.add(one.neighbour() + ": " + one.trial().description() + result.remark());
+                times.merge(one.kind().name(), 1, Integer::sum);
+                rows.add(one.kind() + ": " + one.trial().description() + result.remark());
             }
         }
         if (!failed.isEmpty()) {
             throw failure(List.copyOf(failed.values()));
         }
         int injected = rows.size();
-        rows.add(0, planned.size() + " neighbours planned, " + injected + " injected");
+        rows.add(0, planned.size() + " " + set.noun() + "s planned, " + injected + " injected");
         missing.forEach(why -> rows.add("not injected: " + why));
         var simulated = results.values().stream()
                 .map(result -> result.run().simulated())
@@ -148,7 +122,7 @@ final class NeighbourRuns<W> {
                     "whether the resource works in " + reported + " of the runs, which passed only by a condition");
         }
         if (!missing.isEmpty()) {
-            subjects.add("the neighbours "
+            subjects.add("the " + set.noun() + "s "
                     + missing.stream()
                             .map(why -> why.substring(0, why.indexOf(':')))
                             .distinct()
@@ -163,25 +137,35 @@ final class NeighbourRuns<W> {
 
     private Survey survey() {
         var found = new ArrayList<Survey>(1);
-        RunResult run = play(stage -> found.add(Survey.of(stage)), null).run();
+        RunResult run = play(
+                        stage -> {
+                            found.add(Survey.of(stage));
+                            set.whyUnfit().apply(found.get(0)).ifPresent(why -> {
+                                throw new SimulationFailure(Invariants.PROGRESS, why, null);
+                            });
+                        },
+                        null)
+                .run();
         if (run.failure().isPresent()) {
-            throw new ChaosFailure("scenario \"" + scenario + "\" fails with no neighbour but the garbage collector: "
-                    + message(run.failure().get()) + events(run));
+            var lines = run.journal().errors().addTo(message(run.failure().get()));
+            lines.add(1, "replay: " + ReplayCommand.with("").strip());
+            throw new ChaosFailure("scenario \"" + scenario + "\" fails with no " + set.noun()
+                    + ", beside the garbage collector: " + String.join("\n  ", lines) + events(run));
         }
         return found.get(0);
     }
 
     private List<Planned> plan(Survey survey, List<String> missing) {
         var all = new ArrayList<Planned>();
-        for (Neighbour neighbour : Neighbour.values()) {
-            List<Trial> trials = source(neighbour).trials().apply(survey);
-            Optional<String> without = scenario.whyWithout(neighbour);
+        for (TrialSet.Source source : set.sources()) {
+            List<Trial> trials = source.trials().apply(survey);
+            Optional<String> without = scenario.whyWithout(source.kind());
             if (without.isPresent() || trials.isEmpty()) {
-                missing.add(neighbour + ": "
-                        + without.map(why -> "switched off: " + why)
-                                .orElse(source(neighbour).whyNone()));
+                missing.add(source.kind() + ": "
+                        + without.map(why -> "switched off: " + why).orElse(source.whyNone()));
             } else {
-                IntStream.range(0, trials.size()).forEach(i -> all.add(new Planned(neighbour, i + 1, trials.get(i))));
+                IntStream.range(0, trials.size())
+                        .forEach(i -> all.add(new Planned(source.kind(), i + 1, trials.get(i))));
             }
         }
         var replayed = all.stream()
@@ -192,7 +176,7 @@ final class NeighbourRuns<W> {
     }
 
     private String name(Planned planned) {
-        return scenario + "/" + planned.neighbour();
+        return scenario + "/" + planned.kind();
     }
 
     private Result play(Consumer<Stage> trial, @Nullable Consumer<String> sink) {
@@ -200,9 +184,13 @@ final class NeighbourRuns<W> {
             var remark = new StringBuilder();
             var notChecked = new ArrayList<String>();
             var impossible = new ArrayList<String>(1);
-            RunResult result = RunResult.of(run, SEED, sink, () -> "", (sim, coverage) -> {
+            var stages = new ArrayList<Stage>(1);
+            Supplier<String> difference =
+                    () -> stages.stream().anyMatch(Stage::followsScenario) ? run.difference(reference) : "";
+            RunResult result = RunResult.of(run, SEED, sink, difference, (sim, coverage) -> {
                 W world = run.build(sim);
                 var stage = new Stage(sim, scenario.cluster(world), new Steps(run, sim, world));
+                stages.add(stage);
                 trial.accept(stage);
                 stage.impossible().ifPresent(impossible::add);
                 remark.append(stage.remark());
@@ -219,20 +207,27 @@ final class NeighbourRuns<W> {
             var log = new ArrayList<String>();
             RunResult run = play(one.trial().play(), log::add).run();
             String message = run.failure()
-                    .map(NeighbourRuns::message)
+                    .map(TrialRuns::message)
                     .orElse("the run passed when it was repeated: runs must not share a server or other state");
             // the threads of a run that does not converge are in the timeline
-            var lines = message.lines().filter(line -> !line.startsWith("  ")).toList();
-            text.add("scenario \"" + scenario + "\" failed beside " + one.neighbour() + ": " + lines.get(0));
-            text.add("  neighbour: " + one.trial().description());
-            lines.stream().skip(1).forEach(line -> text.add("  " + line));
+            var lines = run.journal().errors().addTo(message).stream()
+                    .filter(line -> !line.startsWith("  "))
+                    .toList();
+            text.add("scenario \"" + scenario + "\" failed " + set.preposition() + " " + one.kind() + ": "
+                    + lines.get(0));
+            text.add("  " + set.noun() + ": " + one.trial().description());
+            run.failure()
+                    .filter(failure -> failure.invariant().equals(Invariants.CONVERGES)
+                            && !failure.difference().isEmpty())
+                    .ifPresent(failure -> text.add("  difference from runs without faults: " + failure.difference()));
             text.add("  replay: "
                     + ReplayCommand.with(
                             "-D" + Chaos.REPLAY + "=" + ReplayCommand.quoted(name(one) + "/" + one.number())));
+            lines.stream().skip(1).forEach(line -> text.add("  " + line));
             text.add("  timeline, for a browser: " + timeline(one, message, log));
             events = events.isEmpty() ? events(run) : events;
         }
-        text.add("advice: if your operator cannot meet a neighbour, say why with ChaosScenario.withoutNeighbour");
+        text.add("advice: " + set.advice());
         return new ChaosFailure(String.join("\n", text) + events);
     }
 
@@ -295,10 +290,20 @@ final class NeighbourRuns<W> {
         }
 
         @Override
-        public Optional<List<String>> unmetAfter(Consumer<Stage> otherRun) {
-            var unmet = new ArrayList<List<String>>(1);
-            var unused = play(otherRun.andThen(stage -> unmet.add(stage.scenario.unmet())), null);
-            return unmet.stream().findFirst();
+        public <R> Optional<R> inAnotherRun(Function<Stage, R> otherRun) {
+            var result = new ArrayList<R>(1);
+            var unused = play(stage -> result.add(otherRun.apply(stage)), null);
+            return result.stream().findFirst();
+        }
+
+        @Override
+        public Baseline recordBaseline() {
+            return run.recordBaseline(reference, world);
+        }
+
+        @Override
+        public boolean ignoresField(String resource, String path) {
+            return scenario.exclusions().hasField(resource, path);
         }
 
         @Override

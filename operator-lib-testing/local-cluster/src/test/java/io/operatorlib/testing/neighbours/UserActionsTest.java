@@ -1,0 +1,236 @@
+package io.operatorlib.testing.neighbours;
+
+import static io.operatorlib.testing.neighbours.Stores.pod;
+import static io.operatorlib.testing.neighbours.Stores.report;
+import static io.operatorlib.testing.neighbours.Stores.scenario;
+import static io.operatorlib.testing.neighbours.Stores.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosFailure;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.UserAction;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
+
+/** Operators with one mistake that only a user's action reveals, each beside its corrected twin. */
+class UserActionsTest {
+    @TempDir
+    Path folder;
+
+    private String run(UserAction only, ChaosScenario<SimCluster> scenario) {
+        for (UserAction other : UserAction.values()) {
+            scenario = other == only ? scenario : scenario.withoutUserAction(other, "another test has it");
+        }
+        var report = Chaos.of(1).into(folder).userActions(scenario);
+        assertThat(report.times()).containsOnlyKeys(only.name());
+        return report.table();
+    }
+
+    /** Returns the table of the corrected twin. */
+    private String assertFound(
+            UserAction action, String headline, Function<Boolean, ChaosScenario<SimCluster>> operator) {
+        Throwable failure = catchThrowable(() -> run(action, operator.apply(false)));
+        assertThat(failure).isInstanceOf(ChaosFailure.class);
+        List<String> lines =
+                String.valueOf(failure.getMessage()).lines().limit(10).toList();
+        System.out.println(String.join("\n", lines));
+        assertThat(lines.get(0)).contains("failed after " + action, headline);
+        assertThat(lines.get(1)).startsWith("  user action: ");
+        assertThat(lines.get(2)).contains("replay: mvn test ", "store/" + action + "/");
+        return run(action, operator.apply(true));
+    }
+
+    @Test
+    void aPartThatReturnsEmptyNeedsItsJobAgain() {
+        assertFound(
+                UserAction.OFF_AND_ON,
+                "jobs.batch default/books-fill does not run again",
+                sound -> scenario(sound ? Defaults.V0_3 : Defaults.V0_2, () -> Stores::withSearch));
+    }
+
+    @LargeOnly
+    @Test
+    void aPartThatIsOffLeavesNoChild() {
+        assertFound(
+                UserAction.OFF_AND_ON,
+                "books-settings is left behind after spec.banner is removed",
+                sound -> scenario(seen -> {
+                    String banner = seen.spec().banner();
+                    var plan = banner == null ? report(seen) : report(seen).apply(settings(seen, banner));
+                    return sound ? plan.prune() : plan;
+                }));
+    }
+
+    @LargeOnly
+    @Test
+    void aPartThatReturnsIsRegisteredAgain() {
+        assertFound(
+                UserAction.OFF_AND_ON,
+                "is not made again",
+                sound -> scenario(seen -> {
+                    boolean on = seen.spec().search();
+                    return !on && seen.remembered("search").isEmpty()
+                            ? report(seen)
+                            : report(seen)
+                                    .runOnce(
+                                            sound || on ? "search" : "removal",
+                                            String.valueOf(on),
+                                            new Stores.Register(on));
+                }));
+    }
+
+    @Test
+    void aDeletedChildMustReturnUnlessAConditionNamesIt() {
+        String table = assertFound(
+                UserAction.DELETED_CHILD,
+                "configmaps default/books-settings is not created again",
+                sound -> scenario(seen -> seen.remembered("made").isEmpty()
+                        ? report(seen).apply(settings(seen, "x")).remember("made", "yes")
+                        : report(seen)
+                                .condition(Condition.ready(
+                                        !seen.owned(V1ConfigMap.class).isEmpty(),
+                                        "Checked",
+                                        sound ? "needs books-settings" : "starting"))));
+        assertThat(table).contains("passed only by reporting Ready=False");
+    }
+
+    @LargeOnly
+    @Test
+    void aDeletedRecordMustNotStartAnew() {
+        assertFound(
+                UserAction.DELETED_CHILD,
+                "returns with other content",
+                sound -> scenario(seen -> {
+                    String first = seen.remembered("first").orElse(seen.spec().image());
+                    var plan = sound ? report(seen).remember("first", first) : report(seen);
+                    return seen.owned(V1ConfigMap.class).isEmpty() ? plan.create(settings(seen, first)) : plan;
+                }));
+    }
+
+    @LargeOnly
+    @Test
+    void aVolumeNeedsItsPassword() {
+        String table = assertFound(
+                UserAction.DELETED_CHILD,
+                "returns with a new value of data.password",
+                sound -> scenario(seen -> {
+                    var login = new V1Secret().metadata(seen.childMeta("login"));
+                    var server = pod(seen, "db:1");
+                    server.getSpec()
+                            .addVolumesItem(new V1Volume()
+                                    .name("login")
+                                    .secret(new V1SecretVolumeSource().secretName("books-login")))
+                            .addVolumesItem(new V1Volume()
+                                    .name("data")
+                                    .persistentVolumeClaim(
+                                            new V1PersistentVolumeClaimVolumeSource().claimName("data")));
+                    var plan = report(seen);
+                    if (sound) {
+                        plan = plan.generate(
+                                GeneratedSecret.of(login).password("password").retained());
+                    } else if (seen.owned(V1Secret.class).isEmpty()) {
+                        plan = plan.create(login.putStringDataItem("password", Long.toHexString(seen.nonce())));
+                    }
+                    return plan.apply(server);
+                }));
+        assertThat(table).contains("passed only by reporting Reconciled=False: SecretLost");
+    }
+
+    @Test
+    void aRefusedWriteMustNotKeepALostPodAway() {
+        assertFound(
+                UserAction.REFUSED_EDIT,
+                "books-server is lost and not replaced while a write of configmaps default/books-settings is refused",
+                sound -> scenario(seen -> {
+                    var settings = settings(seen, seen.spec().image());
+                    return (sound
+                                    ? report(seen).independently(part -> part.apply(settings))
+                                    : report(seen).apply(settings))
+                            .apply(pod(seen, "db:1"));
+                }));
+    }
+
+    @LargeOnly
+    @Test
+    void aPodIsNotGivenUpForARefusedSuccessor() {
+        assertFound(
+                UserAction.REFUSED_EDIT,
+                "deleted pods default/books-server, although its successor is refused",
+                sound -> scenario(seen -> {
+                    var desired = pod(seen, seen.spec().image());
+                    if (seen.owned(V1Pod.class).isEmpty()) {
+                        return report(seen).create(desired);
+                    }
+                    V1Pod running = seen.owned(V1Pod.class).get(0);
+                    return seen.spec()
+                                    .image()
+                                    .equals(running.getSpec()
+                                            .getContainers()
+                                            .get(0)
+                                            .getImage())
+                            ? report(seen)
+                            : (sound ? report(seen).dryRun(desired) : report(seen)).delete(running);
+                }));
+    }
+
+    @Test
+    void aCopyDoesItsOwnWorkOrAsks() {
+        String table = assertFound(
+                UserAction.EXPORTED_COPY,
+                "the copy takes the work for the original as its own",
+                sound -> scenario(
+                        sound ? Defaults.V0_3 : Defaults.V0_2,
+                        () -> seen -> seen.remembered("registered").isPresent()
+                                ? report(seen)
+                                : report(seen).run(new Stores.Register(true)).remember("registered", "yes")));
+        assertThat(table).contains("applied again (passed only by reporting");
+    }
+
+    @Test
+    void aRestartChangesNoChild() {
+        var starts = new AtomicInteger();
+        assertFound(
+                UserAction.OPERATOR_RESTART,
+                "changed configmaps default/books-settings",
+                sound -> scenario(Defaults.V0_3, () -> {
+                    String value = sound ? "fixed" : "start " + starts.incrementAndGet();
+                    return seen -> report(seen).apply(settings(seen, value));
+                }));
+    }
+
+    @Test
+    void anOperatorWhosePlanAlwaysFailsIsNotGreen() {
+        var failing = scenario(seen -> report(seen).apply(settings(seen, "x").putDataItem("no spaces", "x")))
+                .ignoreEffects("*");
+        assertThat(catchThrowable(() -> Chaos.of(1).userActions(failing)))
+                .hasMessageContainingAll(
+                        "fails with no user action", "Reconciled=False", "last refused write: PATCH", "no spaces");
+    }
+
+    @LargeOnly
+    @Test
+    void aSoundOperatorPassesAllActions() {
+        assertThat(Chaos.of(1)
+                        .into(folder)
+                        .userActions(scenario(Stores::withSearch))
+                        .missing())
+                .isEmpty();
+    }
+}

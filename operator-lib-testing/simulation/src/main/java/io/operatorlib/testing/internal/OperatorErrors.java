@@ -1,0 +1,96 @@
+package io.operatorlib.testing.internal;
+
+import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.ApiRequest;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The last exception and the last refused write of an operator in one run. Reports show them early, because they are often the cause. */
+public final class OperatorErrors {
+    static final String EXCEPTION = "last exception: ";
+
+    private static final String REFUSAL = "last refused write: ";
+    private static final int CONFLICT = 409;
+    private static final int FIRST_ERROR = 400;
+    private static final int NOT_FOUND = 404;
+
+    /** The API server can quote a whole pod template, and gives its reason after that. */
+    private static final int WIDEST = 600;
+
+    private final GeneratedValues generated;
+    private String exception = "";
+    private String refusedWrite = "";
+    private String refusal = "";
+    private int reconciles;
+    private int thrown;
+
+    OperatorErrors(GeneratedValues generated) {
+        this.generated = generated;
+    }
+
+    void addStep(String step) {
+        if (step.equals(Failure.PLAN)) {
+            reconciles++;
+        }
+    }
+
+    void addException(String where, Throwable e) {
+        boolean inReconciler = where.startsWith("the reconciler of ");
+        if (inReconciler) {
+            thrown++;
+        }
+        exception = where + " threw " + e + (inReconciler ? BugExceptions.place(e) : "");
+    }
+
+    /** Records the answer to a write. Refusals that every operator meets are left out. */
+    public void addAnswer(ApiRequest request, int status, String answer) {
+        boolean usual = request.path().contains("/events")
+                || (status == NOT_FOUND && request.method() == ApiRequest.Method.DELETE)
+                || (status == CONFLICT
+                        && (request.path().endsWith("/status") || request.path().contains("/leases")));
+        if (status >= FIRST_ERROR && !usual) {
+            refusedWrite = request.method() + " " + request.path() + " with " + status;
+            refusal = answer;
+        }
+    }
+
+    public boolean hasException() {
+        return !exception.isEmpty();
+    }
+
+    /** Whether a reconciler was called, and has never returned. */
+    public boolean hasEveryReconcileThrown() {
+        return thrown > 0 && thrown >= reconciles;
+    }
+
+    /** The errors that the first line of a failure does not name: at most two lines. */
+    public List<String> describe(String headline) {
+        var lines = new ArrayList<String>();
+        if (hasException() && !headline.contains(exception)) {
+            lines.add(EXCEPTION + shorten(exception));
+        }
+        if (!refusedWrite.isEmpty()) {
+            lines.add(REFUSAL + refusedWrite + ": "
+                    + shorten(refusal.startsWith("{") ? Json.text(Json.parse(refusal), "message") : refusal));
+        }
+        return lines;
+    }
+
+    /** The lines of a failure with the errors after the first line, in a new list. */
+    public List<String> addTo(String message) {
+        var lines = new ArrayList<>(List.of(message.stripTrailing().split("\\R", -1)));
+        lines.subList(1, lines.size())
+                .removeIf(line -> (hasException() && line.startsWith(EXCEPTION))
+                        || (!refusedWrite.isEmpty() && line.startsWith(REFUSAL)));
+        lines.addAll(1, describe(lines.get(0)));
+        return lines;
+    }
+
+    private String shorten(String text) {
+        String line = generated.conceal(text).replace('\n', ' ');
+        return line.length() > WIDEST
+                ? line.substring(0, WIDEST / 2) + " ... " + line.substring(line.length() - WIDEST / 2)
+                : line;
+    }
+}

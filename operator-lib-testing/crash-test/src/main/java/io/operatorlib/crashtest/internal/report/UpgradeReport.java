@@ -49,9 +49,8 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
         lines.add(
                 "Not checked: faults, a rollback, a graceful stop, both releases running at once, and timers longer than "
                         + Durations.format(upgrade.today().waits().patience()) + ".");
-        lines.add(
-                "Not checked: other changes, such as those of ConfigMaps and Services; the objects of the install manifests;"
-                        + " whether resources that no step edits stay valid and healthy.");
+        lines.add("Not checked: other changes, such as those of ConfigMaps; the objects of the install manifests;"
+                + " whether resources that no step edits stay valid and healthy.");
         lines.addAll(Unchecked.inScenario(upgrade.today()));
         return Escape.terminal(String.join("\n", lines) + "\n");
     }

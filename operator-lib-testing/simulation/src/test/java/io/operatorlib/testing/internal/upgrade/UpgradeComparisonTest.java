@@ -36,6 +36,47 @@ class UpgradeComparisonTest {
                 .toList();
     }
 
+    private static JsonObject labelled(String uid, String app, String port) {
+        return object(
+                "Deployment",
+                uid,
+                "",
+                "{selector: {matchLabels: {app: %1$s}}, template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: c, ports: [{name: %2$s}]}]}}}"
+                        .formatted(app, port));
+    }
+
+    private static JsonObject service(String selector, String target) {
+        return object(
+                "Service",
+                "service",
+                "",
+                "{selector: {%s}, ports: [{port: 80, targetPort: %s}]}".formatted(selector, target));
+    }
+
+    @Test
+    void aServiceMayChangeWhileItKeepsItsPods() {
+        JsonObject web = labelled("d", "web", "http");
+        var before = List.of(web, service("app: web", "http"));
+        assertThat(keys(before, List.of(), web, service("app: www", "http")))
+                .containsExactly("disconnected Service a: spec.selector");
+        assertThat(keys(before, List.of(), web, service("app: web", "www")))
+                .containsExactly("disconnected Service a: spec.ports[80].targetPort");
+        assertThat(keys(before, List.of(), web, service("app: web", "8080"))).isEmpty();
+        assertThat(keys(before, List.of(), web, service("", "http"))).isEmpty();
+        assertThat(keys(List.of(web, service("app: none", "http")), List.of(), web, service("app: other", "http")))
+                .isEmpty();
+    }
+
+    @Test
+    void aReplacementForAnotherSelectorIsOneFindingIfTheServiceFollows() {
+        var before = List.of(labelled("d", "web", "http"), service("app: web", "http"));
+        JsonObject next = labelled("e", "www", "http");
+        assertThat(keys(before, List.of(), next, service("app: www", "http")))
+                .containsExactly("deleted Deployment a: metadata.uid");
+        assertThat(keys(before, List.of(), next, before.get(1)))
+                .containsExactly("disconnected Service a: spec.selector", "deleted Deployment a: metadata.uid");
+    }
+
     @Test
     void aChangeCountsAlthoughItIsTakenBack() {
         assertThat(keys(List.of(SET), List.of(set("[{name: B}, {name: A}]", 0)), SET))

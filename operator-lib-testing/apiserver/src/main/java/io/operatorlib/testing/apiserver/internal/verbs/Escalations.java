@@ -114,9 +114,8 @@ public final class Escalations {
     private List<JsonObject> resolve(Call call, JsonObject binding) {
         Optional<List<JsonObject>> rules = rbac.findRules(binding);
         if (rules.isEmpty() && !Rbac.bindsClusterRole(binding) && !bindsUnknownSystemRole(binding)) {
-            throw call.verb().equals("create")
-                    ? ApiError.notFound(GROUP, "roles", Rbac.roleName(binding))
-                    : ApiError.notFound(GROUP, call.resource(), call.name());
+            // Kubernetes gives the name of the role, with the resource of the binding
+            throw ApiError.notFound(GROUP, call.resource(), Rbac.roleName(binding));
         }
         return rules.orElse(List.of());
     }

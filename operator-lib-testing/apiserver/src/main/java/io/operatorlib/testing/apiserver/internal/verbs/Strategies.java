@@ -50,18 +50,11 @@ final class Strategies {
                     case "Lease",
                             "Event",
                             "Endpoints",
-                            "Service",
-                            "Node",
+                            "LimitRange",
                             "ClusterRole",
                             "ClusterRoleBinding",
                             "Role",
-                            "RoleBinding",
-                            "LimitRange",
-                            "ResourceQuota" ->
-                        kind.kind().equals("Lease")
-                                || kind.kind().equals("Event")
-                                || kind.kind().equals("Endpoints")
-                                || kind.kind().equals("LimitRange");
+                            "RoleBinding" -> true;
                     default -> false;
                 };
     }

@@ -205,7 +205,8 @@ public enum Bug {
     }
 
     /** The words for an injected fault. */
-    private static final String FAULT = "kill|crash|restart|lost|conflict|refus|reject|stale|outage|was down|40[39]|429|50[03]";
+    private static final String FAULT =
+            "kill|crash|restart|lost|conflict|refus|reject|stale|outage|was down|40[39]|429|50[03]";
 
     final Host host;
     final String description;

@@ -1,0 +1,6 @@
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: catalogue-operator}
+rules:
+  - {apiGroups: [example.com], resources: [bindings, bindings/status], verbs: [get, list, watch, patch, update]}
+  - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch, create, patch, delete]}

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantees.</b> Other threads print as before. After {@link #close}, so do the diverted ones, which may belong to a
  * pool that later tests use.
  *
- * <p><b>Limits.</b> A logging backend that has stored {@code System.out} earlier still prints to the console.
+ * <p><b>Limits.</b> A logging backend that has stored {@code System.out} earlier still prints to the console, unless
+ * {@link ConsoleLoggers} knows it.
  */
 public final class ThreadOutput implements AutoCloseable {
     private static final InheritableThreadLocal<Route> ROUTE = new InheritableThreadLocal<>();
+    private static final ConsoleLoggers LOGGERS = new ConsoleLoggers();
     private static int open;
 
     private final boolean echo;
@@ -32,7 +34,10 @@ public final class ThreadOutput implements AutoCloseable {
 
     /** @param echo whether the console still gets the diverted output */
     public static synchronized ThreadOutput open(boolean echo) {
-        open++;
+        if (open++ == 0 && !echo) { // an echo could pass two routers, and be logged twice
+            LOGGERS.filterHandlers(Router::take);
+            LOGGERS.wrapAppenders(own -> new Router(new PrintStream(own, false, Charset.defaultCharset())));
+        }
         if (!(System.out instanceof Router)) {
             System.setOut(new Router(System.out));
         }
@@ -79,11 +84,14 @@ public final class ThreadOutput implements AutoCloseable {
     }
 
     private static synchronized void restoreAfterLast() {
-        open--;
-        if (open == 0 && System.out instanceof Router router) {
+        if (--open > 0) {
+            return;
+        }
+        LOGGERS.restore();
+        if (System.out instanceof Router router) {
             System.setOut(router.console);
         }
-        if (open == 0 && System.err instanceof Router router) {
+        if (System.err instanceof Router router) {
             System.setErr(router.console);
         }
     }
@@ -100,10 +108,8 @@ public final class ThreadOutput implements AutoCloseable {
         /** Passes text on as text, because the console may have another encoding. */
         @Override
         public void print(@Nullable String text) {
-            String shown = String.valueOf(text);
-            byte[] bytes = shown.getBytes(Charset.defaultCharset());
-            if (!take(bytes, 0, bytes.length)) {
-                console.print(shown);
+            if (!take(String.valueOf(text))) {
+                console.print(text);
             }
         }
 
@@ -117,6 +123,11 @@ public final class ThreadOutput implements AutoCloseable {
             if (!take(bytes, offset, length)) {
                 console.write(bytes, offset, length);
             }
+        }
+
+        private static boolean take(String text) {
+            byte[] bytes = text.getBytes(Charset.defaultCharset());
+            return take(bytes, 0, bytes.length);
         }
 
         /** Writes to the thread's destination, and returns whether that is enough. */

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,17 @@ class ThreadOutputTest {
         System.setOut(original);
         ThreadOutput.release();
         pool.shutdown();
+    }
+
+    @Test
+    void aConsoleHandlerThatStartedEarlierIsDiverted() {
+        var handler = Logger.getLogger("").getHandlers()[0];
+        try (var output = ThreadOutput.open(false)) {
+            output.divert(file);
+            Logger.getLogger("operator").warning("reconciled");
+        }
+        assertThat(file.toString(UTF_8)).containsOnlyOnce("reconciled");
+        assertThat(handler.getFilter()).isNull();
     }
 
     @Test

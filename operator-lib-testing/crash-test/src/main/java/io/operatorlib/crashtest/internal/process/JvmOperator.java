@@ -184,7 +184,7 @@ public final class JvmOperator implements RunningOperator {
             this.gate = gate;
             this.file = file;
             this.thread = new UserThread<>(group, () -> {
-                ThreadOutput.redirect(log.openStream(() -> dead));
+                ThreadOutput.redirectGroup(log.openStream(() -> dead));
                 runUntilKilled();
                 return this;
             });

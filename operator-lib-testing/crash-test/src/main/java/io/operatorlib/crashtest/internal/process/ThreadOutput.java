@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadOutput implements AutoCloseable {
     private static final InheritableThreadLocal<Route> ROUTE = new InheritableThreadLocal<>();
+
+    /** For threads that inherit their group but no thread-local value, such as those of the JDK's HTTP client. */
+    private static final Map<ThreadGroup, Route> GROUPS = new ConcurrentHashMap<>();
+
     private static final ConsoleLoggers LOGGERS = new ConsoleLoggers();
     private static int open;
 
@@ -52,11 +58,12 @@ public final class ThreadOutput implements AutoCloseable {
         ROUTE.set(new Route(this, destination));
     }
 
-    /** Gives this thread another destination, if it is diverted. */
-    static void redirect(OutputStream destination) {
+    /** Gives this thread and its whole group another destination, if the thread is diverted. */
+    static void redirectGroup(OutputStream destination) {
         Route route = ROUTE.get();
         if (route != null) {
             route.owner().divert(destination);
+            GROUPS.put(Thread.currentThread().getThreadGroup(), new Route(route.owner(), destination));
         }
     }
 
@@ -72,7 +79,7 @@ public final class ThreadOutput implements AutoCloseable {
     }
 
     private static @Nullable Route route() {
-        Route route = ROUTE.get();
+        Route route = GROUPS.getOrDefault(Thread.currentThread().getThreadGroup(), ROUTE.get());
         boolean shared = ForkJoinPool.commonPool().equals(ForkJoinTask.getPool());
         return route == null || route.owner().closed || shared ? null : route;
     }
@@ -80,6 +87,7 @@ public final class ThreadOutput implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        GROUPS.values().removeIf(route -> route.owner().closed);
         restoreAfterLast();
     }
 

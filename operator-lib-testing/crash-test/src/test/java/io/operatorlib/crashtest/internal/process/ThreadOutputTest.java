@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.logging.Logger;
@@ -30,6 +31,21 @@ class ThreadOutputTest {
         System.setOut(original);
         ThreadOutput.release();
         pool.shutdown();
+    }
+
+    @Test
+    void aThreadThatInheritsOnlyItsGroupIsDiverted() throws Exception {
+        try (var output = ThreadOutput.open(false)) {
+            output.divert(new ByteArrayOutputStream());
+            var start = new UserThread<>(new ThreadGroup("operator"), () -> {
+                ThreadOutput.redirectGroup(file);
+                var worker = new Thread(null, () -> System.out.print("reconciled"), "worker", 0, false);
+                worker.start();
+                return worker;
+            });
+            start.await(Duration.ofMinutes(1)).join();
+        }
+        assertThat(file.toString(UTF_8)).isEqualTo("reconciled");
     }
 
     @Test

@@ -42,7 +42,7 @@ spec:
                 type: array
                 items:
                   type: string
-                description: "Client URLs of an etcd cluster that the operator does not manage. With them, cluster is optional and names the folder of the snapshots."
+                description: "Client URLs of an etcd cluster that the operator does not manage. If endpoints is set, the field cluster is optional and only names the folder of the snapshots."
               clientTlsSecret:
                 type: string
                 description: "Name of a Secret with the keys etcd-client.crt, etcd-client.key and etcd-client-ca.crt. Default: the cluster's client certificate."
@@ -139,7 +139,7 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 2147483647
-                    description: "Days after which the cluster's snapshots that keep does not count are deleted, such as those from before a restore or an upgrade. Those of other existing EtcdBackups stay. Default: never."
+                    description: "Maximum age in days of the snapshots that the field keep does not cover, such as snapshots from before a restore or an upgrade. Older snapshots are deleted, unless they belong to another EtcdBackup that still exists. Default: never."
                   continuous:
                     type: boolean
                     description: "Whether to also store every change between snapshots, for a restore to a time or a revision. Only for an EtcdCluster. Default: false."
@@ -252,7 +252,7 @@ spec:
                 properties:
                   secret:
                     type: string
-                    description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                    description: "Name of a Secret in which each entry is a key file from age-keygen. Backups are encrypted to all keys in the Secret, so any one of these keys can decrypt them."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                 required:

@@ -110,7 +110,7 @@ spec:
                 x-kubernetes-validations:
                 - rule: "!(has(self.emptyDir) && has(self.persistent))"
                   message: "set emptyDir or persistent, not both"
-                description: "Storage of the members: emptyDir or persistent. A larger size expands the volumes. Any other change, except to retention, replaces the members one at a time. Default: emptyDir."
+                description: "Storage of the members: emptyDir or persistent. A larger size expands the volumes. A smaller size, another class or another kind of storage replaces the members one at a time. Default: emptyDir."
               resources:
                 type: object
                 properties:
@@ -876,7 +876,7 @@ spec:
                     maxLength: 253
                   optional:
                     type: boolean
-                    description: "Whether to start empty if the store is readable and has no snapshot of the cluster. Cannot be combined with snapshot or file. Default: false."
+                    description: "Whether to start empty if the store is readable and has no snapshot of the cluster. If there is a snapshot, only that snapshot is restored, without the later changes of a continuous backup. Cannot be combined with snapshot, file or to. Default: false."
                   pod:
                     type: object
                     properties:
@@ -952,13 +952,13 @@ spec:
                     description: "Overrides for the restore pod, which inherits the cluster's pod settings."
                   requireMarker:
                     type: boolean
-                    description: "Whether optional also requires an object NAMESPACE/NAME/start-empty below the path, at most a day old. Then a mistyped path starts no empty cluster. Default: false, with a warning."
+                    description: "Whether you must confirm the empty start that optional allows, so that a mistyped path cannot start an empty cluster. To confirm, create the object NAMESPACE/NAME/start-empty below the path. The object is valid for a day. Default: false, with a warning."
                   encryption:
                     type: object
                     properties:
                       secret:
                         type: string
-                        description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                        description: "Name of a Secret in which each entry is a key file from age-keygen. Backups are encrypted to all keys in the Secret, so any one of these keys can decrypt them."
                         maxLength: 253
                         pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                     required:
@@ -1030,7 +1030,7 @@ spec:
                     maxLength: 253
                   peers:
                     type: string
-                    description: "Set to MembersOnly to roll the members whose peer port still accepts client certificates, as listed in the PeersRestricted condition. Default: each is fixed when its pod is next recreated."
+                    description: "Set to MembersOnly to roll the members whose peer port still accepts client certificates, as listed in the PeersRestricted condition. Default: a member's peer port is restricted when its pod is next recreated."
                     pattern: "^(MembersOnly)?$"
                   updates:
                     type: string
@@ -1052,7 +1052,7 @@ spec:
                 properties:
                   enabled:
                     type: boolean
-                    description: "Whether clients must authenticate. If false, the users are still created, so that you can update applications first."
+                    description: "Whether clients must authenticate. If false, the users are still created, so that you can update applications first. To turn authentication off, set false: removing spec.authentication leaves it on."
                   users:
                     type: array
                     items:
@@ -1236,7 +1236,7 @@ spec:
                         type: boolean
                         description: "Whether to replace a corrupt member. If false, it is only reported and removed from the client Service. Default: true."
                     description: "Periodic comparison of the members' data to detect corruption."
-                description: "Defragmentation, corruption checks and on-demand operations. Only requests can restart members."
+                description: "Defragmentation, corruption checks and on-demand operations. Editing these settings restarts no member, unless you add a request that does."
             required:
             - version
             x-kubernetes-validations:
@@ -1373,7 +1373,7 @@ spec:
                 properties:
                   member:
                     type: string
-                    description: "A surviving member. If the manifest has bestVolume, one with newer data is preferred."
+                    description: "Name of a surviving member. If the manifest sets bestVolume, the recovery may choose another member whose volume has newer data."
                   loses:
                     type: string
                     description: "The writes that the recovery may lose."
@@ -1384,7 +1384,7 @@ spec:
                 - member
                 - loses
                 - manifest
-                description: "How the cluster can go on from a surviving member. Present only while the quorum is lost."
+                description: "How to recover the cluster from a surviving member. Present only while the quorum is lost."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

@@ -33,7 +33,7 @@ spec:
             type: object
           spec:
             type: object
-            description: "The cluster to restore and the source of the data. All current data is replaced."
+            description: "The cluster to restore and the source of the data. All current data is replaced. Set exactly one source: backup, store, volume, member, bestVolume or undo."
             properties:
               cluster:
                 type: string
@@ -100,7 +100,7 @@ spec:
                     type: string
                     description: "ARN, ID or alias of the KMS key for S3 server-side encryption."
                     maxLength: 2048
-                description: "The object store with the snapshot. Set either this, backup, volume or member."
+                description: "The object store with the snapshot. Set exactly one source: backup, store, volume, member, bestVolume or undo."
               volume:
                 type: object
                 properties:
@@ -117,10 +117,10 @@ spec:
                       message: "must be a folder below the root of the volume, such as etcd/backups"
                 required:
                 - claimName
-                description: "The volume with the snapshot. Set either this, backup, store or member."
+                description: "The volume with the snapshot. Set exactly one source: backup, store, volume, member, bestVolume or undo."
               member:
                 type: string
-                description: "Surviving member to recover from after quorum loss, as suggested by the cluster's Ready condition. Set either this, backup, store or volume."
+                description: "Surviving member to recover from after quorum loss, as suggested by the cluster's Ready condition. Set exactly one source: backup, store, volume, member, bestVolume or undo."
                 maxLength: 253
               snapshotOf:
                 type: string
@@ -145,7 +145,7 @@ spec:
                 maxLength: 253
               keepVolumes:
                 type: boolean
-                description: "Whether the volumes of the replaced members are kept until you delete them. Default: false."
+                description: "Whether to keep the volumes of the replaced members until you delete them, instead of for 24 hours. Default: false."
               keepPresentData:
                 type: boolean
                 description: "Whether to keep the replaced data for an undo. Volumes are kept for 24 hours. Without volumes, a snapshot is saved to the source store or volume. Default: true."
@@ -224,30 +224,30 @@ spec:
                 description: "Overrides for the restore pod, which inherits the cluster's pod settings."
               undo:
                 type: string
-                description: "Name of an earlier EtcdRestore of the cluster, to get back the data that it replaced. Set this instead of store, volume or member."
+                description: "Name of an earlier EtcdRestore of the cluster, to get back the data that it replaced. Set exactly one source: backup, store, volume, member, bestVolume or undo."
                 maxLength: 253
               backup:
                 type: string
-                description: "Name of an EtcdBackup in this namespace, to restore one of its snapshots. Set this instead of store or volume. It also gives the defaults of snapshotOf, serviceAccountName and pod."
+                description: "Name of an EtcdBackup in this namespace, to restore one of its snapshots. The EtcdBackup also provides the defaults of snapshotOf, encryption, serviceAccountName and pod. Set exactly one source: backup, store, volume, member, bestVolume or undo."
                 maxLength: 253
               clusterId:
                 type: string
-                description: "The present status.clusterId of the cluster. A cluster with another ID is not changed, so the manifest is safe to apply again. Default: any ID, with a warning."
+                description: "The current status.clusterId of the EtcdCluster. The restore runs only if the ID matches. Each restore changes the ID, so applying this manifest again cannot overwrite newer data. Default: any ID, with a warning."
                 pattern: "^$|^[0-9a-f]{1,16}$"
               bestVolume:
                 type: boolean
-                description: "Whether to recover from quorum loss with the member's volume that has the highest revision. Set this instead of another source. Default: false."
+                description: "Whether to recover from quorum loss with the member's volume that has the highest revision. Set exactly one source: backup, store, volume, member, bestVolume or undo. Default: false."
               encryption:
                 type: object
                 properties:
                   secret:
                     type: string
-                    description: "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any of them decrypts."
+                    description: "Name of a Secret in which each entry is a key file from age-keygen. Backups are encrypted to all keys in the Secret, so any one of these keys can decrypt them."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                 required:
                 - secret
-                description: "The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: those of backup, or of the restore that is undone."
+                description: "The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: the keys of the EtcdBackup in backup, or of the EtcdRestore in undo."
               to:
                 type: object
                 properties:

@@ -22,8 +22,8 @@ public record BackupSpec(
         @Description("Name of the EtcdCluster, in the namespace of this resource.") @Nullable
         String cluster,
 
-        @Description("Client URLs of an etcd cluster that the operator does not manage. With them, cluster is"
-                + " optional and names the folder of the snapshots.")
+        @Description("Client URLs of an etcd cluster that the operator does not manage. If endpoints is set, the"
+                + " field cluster is optional and only names the folder of the snapshots.")
         List<String> endpoints,
 
         @Description("Name of a Secret with the keys etcd-client.crt, etcd-client.key and etcd-client-ca.crt."
@@ -105,9 +105,9 @@ public record BackupSpec(
             @Description("Whether to suspend the schedule. A running backup finishes. Default: false.") @Nullable
             Boolean suspend,
 
-            @Description(
-                    "Days after which the cluster's snapshots that keep does not count are deleted, such as those from"
-                            + " before a restore or an upgrade. Those of other existing EtcdBackups stay. Default: never.")
+            @Description("Maximum age in days of the snapshots that the field keep does not cover, such as snapshots"
+                    + " from before a restore or an upgrade. Older snapshots are deleted, unless they belong to"
+                    + " another EtcdBackup that still exists. Default: never.")
             @Minimum(1)
             @Nullable
             Integer maxAgeDays,

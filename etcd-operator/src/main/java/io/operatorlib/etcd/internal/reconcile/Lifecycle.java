@@ -71,7 +71,8 @@ sealed interface Lifecycle {
         }
         if (view.spec().isPaused()) {
             return new Held(
-                    Contribution.of(Report.routine(Reason.PAUSED, "spec.paused is true: the operator changes nothing")),
+                    Contribution.of(Report.routine(
+                            Reason.PAUSED, "spec.paused is true: the operator only renews certificates")),
                     true);
         }
         if (!view.hasStarted() || (!view.hasFormed() && view.findMembership().isEmpty())) {

@@ -24,19 +24,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The spec of an {@code EtcdRestore}.
  */
-@Description("The cluster to restore and the source of the data. All current data is replaced.")
+@Description("The cluster to restore and the source of the data. All current data is replaced. Set exactly"
+        + " one source: backup, store, volume, member, bestVolume or undo.")
 public record RestoreSpec(
         @Description("Name of the EtcdCluster, in the namespace of this resource.") @Nullable
         String cluster,
 
-        @Description("The object store with the snapshot. Set either this, backup, volume or member.") @Nullable
+        @Description("The object store with the snapshot. Set exactly one source: backup, store, volume, member,"
+                + " bestVolume or undo.")
+        @Nullable
         StoreSpec store,
 
-        @Description("The volume with the snapshot. Set either this, backup, store or member.") @Nullable
+        @Description("The volume with the snapshot. Set exactly one source: backup, store, volume, member,"
+                + " bestVolume or undo.")
+        @Nullable
         SnapshotVolume volume,
 
         @Description("Surviving member to recover from after quorum loss, as suggested by the cluster's Ready"
-                + " condition. Set either this, backup, store or volume.")
+                + " condition. Set exactly one source: backup, store, volume, member, bestVolume or undo.")
         @MaxLength(253)
         @Nullable
         String member,
@@ -66,7 +71,8 @@ public record RestoreSpec(
         @Nullable
         String serviceAccountName,
 
-        @Description("Whether the volumes of the replaced members are kept until you delete them. Default: false.")
+        @Description("Whether to keep the volumes of the replaced members until you delete them, instead of for 24"
+                + " hours. Default: false.")
         @Nullable
         Boolean keepVolumes,
 
@@ -78,34 +84,33 @@ public record RestoreSpec(
         @Description("Overrides for the restore pod, which inherits the cluster's pod settings.") @Nullable
         SnapshotPod pod,
 
-        @Description("Name of an earlier EtcdRestore of the cluster, to get back the data that it replaced. Set this"
-                + " instead of store, volume or member.")
+        @Description("Name of an earlier EtcdRestore of the cluster, to get back the data that it replaced. Set"
+                + " exactly one source: backup, store, volume, member, bestVolume or undo.")
         @MaxLength(253)
         @Nullable
         String undo,
 
-        @Description(
-                "Name of an EtcdBackup in this namespace, to restore one of its snapshots. Set this instead of store or"
-                        + " volume. It also gives the defaults of snapshotOf, serviceAccountName and pod.")
+        @Description("Name of an EtcdBackup in this namespace, to restore one of its snapshots. The EtcdBackup also"
+                + " provides the defaults of snapshotOf, encryption, serviceAccountName and pod. Set exactly one"
+                + " source: backup, store, volume, member, bestVolume or undo.")
         @MaxLength(253)
         @Nullable
         String backup,
 
-        @Description(
-                "The present status.clusterId of the cluster. A cluster with another ID is not changed, so the manifest"
-                        + " is safe to apply again. Default: any ID, with a warning.")
+        @Description("The current status.clusterId of the EtcdCluster. The restore runs only if the ID matches. Each"
+                + " restore changes the ID, so applying this manifest again cannot overwrite newer data. Default:"
+                + " any ID, with a warning.")
         @Pattern(EmptyValues.OR_PATTERN + "^[0-9a-f]{1,16}$")
         @Nullable
         String clusterId,
 
-        @Description(
-                "Whether to recover from quorum loss with the member's volume that has the highest revision. Set this"
-                        + " instead of another source. Default: false.")
+        @Description("Whether to recover from quorum loss with the member's volume that has the highest revision."
+                + " Set exactly one source: backup, store, volume, member, bestVolume or undo. Default: false.")
         @Nullable
         Boolean bestVolume,
 
-        @Description(
-                "The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: those of backup, or of the restore that is undone.")
+        @Description("The keys of an encrypted backup. They also encrypt the snapshot for an undo. Default: the keys"
+                + " of the EtcdBackup in backup, or of the EtcdRestore in undo.")
         @Nullable
         SnapshotEncryption encryption,
 

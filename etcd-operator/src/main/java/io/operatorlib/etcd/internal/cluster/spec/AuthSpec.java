@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The users of a cluster. */
 public record AuthSpec(
         @Description("Whether clients must authenticate. If false, the users are still created, so that you can"
-                + " update applications first.")
+                + " update applications first. To turn authentication off, set false: removing spec.authentication"
+                + " leaves it on.")
         boolean enabled,
 
         @Description("Application users. Removing an entry deletes the user in etcd. Default: none.")

@@ -70,8 +70,9 @@ public record ClusterSpec(
         @Nullable
         String image,
 
-        @Description("Storage of the members: emptyDir or persistent. A larger size expands the volumes. Any other"
-                + " change, except to retention, replaces the members one at a time. Default: emptyDir.")
+        @Description("Storage of the members: emptyDir or persistent. A larger size expands the volumes. A smaller"
+                + " size, another class or another kind of storage replaces the members one at a time. Default:"
+                + " emptyDir.")
         @SerializedName("storage")
         @Nullable
         StorageSpec storageSpec,
@@ -144,7 +145,8 @@ public record ClusterSpec(
         @Nullable
         DisruptionBudget disruptionBudget,
 
-        @Description("Defragmentation, corruption checks and on-demand operations. Only requests can restart members.")
+        @Description("Defragmentation, corruption checks and on-demand operations. Editing these settings restarts"
+                + " no member, unless you add a request that does.")
         @Nullable
         MaintenanceSpec maintenance) {
 

@@ -53,12 +53,13 @@ public record ClusterStatus(
         @Nullable
         String reason,
 
-        @Description("How the cluster can go on from a surviving member. Present only while the quorum is lost.")
+        @Description("How to recover the cluster from a surviving member. Present only while the quorum is lost.")
         @Nullable
         Recovery recovery) {
     /** A proposed recovery from the loss of the quorum. */
     public record Recovery(
-            @Description("A surviving member. If the manifest has bestVolume, one with newer data is preferred.")
+            @Description("Name of a surviving member. If the manifest sets bestVolume, the recovery may choose another"
+                    + " member whose volume has newer data.")
             String member,
 
             @Description("The writes that the recovery may lose.")

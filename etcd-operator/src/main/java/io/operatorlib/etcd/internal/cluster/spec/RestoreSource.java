@@ -48,16 +48,18 @@ public record RestoreSource(
         @Nullable
         String serviceAccountName,
 
-        @Description("Whether to start empty if the store is readable and has no snapshot of the cluster. Cannot be"
-                + " combined with snapshot or file. Default: false.")
+        @Description("Whether to start empty if the store is readable and has no snapshot of the cluster. If there"
+                + " is a snapshot, only that snapshot is restored, without the later changes of a continuous"
+                + " backup. Cannot be combined with snapshot, file or to. Default: false.")
         @Nullable
         Boolean optional,
 
         @Description("Overrides for the restore pod, which inherits the cluster's pod settings.") @Nullable
         SnapshotPod pod,
 
-        @Description("Whether optional also requires an object NAMESPACE/NAME/start-empty below the path, at most a day"
-                + " old. Then a mistyped path starts no empty cluster. Default: false, with a warning.")
+        @Description("Whether you must confirm the empty start that optional allows, so that a mistyped path cannot"
+                + " start an empty cluster. To confirm, create the object NAMESPACE/NAME/start-empty below the"
+                + " path. The object is valid for a day. Default: false, with a warning.")
         @Nullable
         Boolean requireMarker,
 

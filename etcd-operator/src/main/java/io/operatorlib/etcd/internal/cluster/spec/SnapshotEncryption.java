@@ -11,9 +11,8 @@ import java.util.Optional;
  * set, a mistyped field or an empty value in a template would give plain text.
  */
 public record SnapshotEncryption(
-        @Description(
-                "Name of a Secret whose entries are files of age-keygen. Files are encrypted to all its keys, and any"
-                        + " of them decrypts.")
+        @Description("Name of a Secret in which each entry is a key file from age-keygen. Backups are encrypted to"
+                + " all keys in the Secret, so any one of these keys can decrypt them.")
         @MaxLength(253)
         @Pattern(NAME)
         String secret) {

@@ -38,7 +38,8 @@ public record TlsSpec(
         String clusterDomain,
 
         @Description("Set to MembersOnly to roll the members whose peer port still accepts client certificates, as"
-                + " listed in the PeersRestricted condition. Default: each is fixed when its pod is next recreated.")
+                + " listed in the PeersRestricted condition. Default: a member's peer port is restricted when its"
+                + " pod is next recreated.")
         @Pattern("^(MembersOnly)?$")
         @Nullable
         String peers,

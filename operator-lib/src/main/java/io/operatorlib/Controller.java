@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconciles the resources of one kind: what to watch and poll for them, and the {@link Reconciler} that decides. An
- * immutable value: each method returns a new controller.
+ * Connects your {@link Reconciler} to a kind, and declares what the reconciler may read. This controller calls its
+ * reconciler when a Site changes, when the Site's Deployment changes, or when the ConfigMap that the Site names
+ * changes:
  *
  * <pre>{@code
  * Controller.of(SITE)
@@ -31,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  *         .referencesLocal(V1ConfigMap.class, site -> Set.of(site.spec().files()))
  *         .reconcile(SiteOperator::reconcile)
  * }</pre>
+ *
+ * <p>Declare children with {@link #owns(Class)}, and other objects with {@link #referencesLocal(Class, Function)} or
+ * {@link #watches(Class, Function)}. If the reconciler asks for a kind that you have not declared, {@link Observed}
+ * throws an exception. The generated RBAC roles follow from the same declarations.
+ *
+ * <p>Each method returns a new controller. Pass the last one to {@link Operator#controller}.
  *
  * @param kind the kind whose resources are reconciled
  * @param owned the objects that the resources own
@@ -55,16 +62,27 @@ public record Controller<S, T>(
         Duration deadline,
         @Nullable Reconciler<S, T> reconciler) {
 
-    /** Reconciles wait for requests most of their time; more workers would mostly wait for the API server together. */
+    /**
+     * The default number of {@link #workers(int) workers}. More workers would mostly wait for the API server together.
+     */
     public static final int WORKERS = 4;
 
-    /** Long enough for a slow answer, short enough that a dead peer is told from a slow one within a few seconds. */
+    /**
+     * The default deadline of a poll: long enough for a slow answer, and short enough to notice a dead system within
+     * seconds.
+     */
     public static final Duration OBSERVATION_DEADLINE = Duration.ofSeconds(5);
 
-    /** Long enough for a plan of many steps at a slow API server, short enough that a user is still waiting for it. */
+    /**
+     * The default {@link #deadline(Duration) deadline} of a reconcile, which allows for many steps at a slow API
+     * server.
+     */
     public static final Duration DEADLINE = Duration.ofMinutes(2);
 
-    /** An external action is one request or a few. One that takes longer will probably get no reply. */
+    /**
+     * The default deadline of an external action. An action is a few requests, so a slower one will probably get no
+     * reply.
+     */
     public static final Duration ACT_DEADLINE = Duration.ofSeconds(30);
 
     public Controller {
@@ -166,7 +184,11 @@ public record Controller<S, T>(
                 null);
     }
 
-    /** Lets the reconciler see the objects of a type that the resource owns, and reconciles when one of them changes. */
+    /**
+     * Declares a kind of children, such as {@code V1Deployment}. Your reconciler finds the resource's children in
+     * {@link Observed#owned(Class)}, and runs again when a child changes. To make an object a child, build it with
+     * {@link Observed#childMeta}.
+     */
     public Controller<S, T> owns(Class<? extends KubernetesObject> type) {
         return owns(Selection.of(type));
     }
@@ -246,8 +268,9 @@ public record Controller<S, T>(
     }
 
     /**
-     * Lets the reconciler see the objects of a type that say by themselves which resources they concern, wherever
-     * those are, and reconciles those resources when one of the objects changes.
+     * Watches objects that name their resources, for example in a label. The mapper is a pure function that gets an
+     * object, and returns the namespaces and names of its resources. Those resources find the object in
+     * {@link Observed#watched(Class)}, and are reconciled when the object changes.
      */
     public <C extends KubernetesObject> Controller<S, T> watches(Class<C> type, Function<C, Set<ResourceKey>> mapper) {
         return watches(Selection.of(type), mapper);
@@ -266,9 +289,12 @@ public record Controller<S, T>(
     }
 
     /**
-     * Lets the reconciler see the objects of a type that concern the resource by a test, and reconciles it when one of
-     * them changes. The test must be pure. Each change of an object puts it to all resources, and each change of a resource to
-     * all objects; for objects that a resource names, {@link #references(Class, Function)} is cheaper.
+     * Watches objects that you match to resources with a pure predicate, for example by a selector in the spec. A
+     * resource finds the matching objects in {@link Observed#watched(Class)}, and is reconciled when one of them
+     * changes.
+     *
+     * <p>The predicate is called for all resources when an object changes, and for all objects when a resource changes.
+     * If the resource names its objects, {@link #referencesLocal(Class, Function)} is cheaper.
      */
     public <C extends KubernetesObject> Controller<S, T> watches(
             Class<C> type, BiPredicate<Resource<S, T>, C> concerns) {
@@ -454,7 +480,10 @@ public record Controller<S, T>(
         return draft().withDeadline(time).build();
     }
 
-    /** Sets the reconciler. */
+    /**
+     * Sets the function that plans for each resource. For a second controller of the same kind, use
+     * {@link #reconcile(String, Reconciler)}.
+     */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
         return draft().withReconciler(DeclaredFunctions.of(this).withReconciler(planner))
                 .build();

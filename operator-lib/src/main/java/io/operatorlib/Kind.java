@@ -8,7 +8,20 @@ import io.operatorlib.internal.kube.KindRef;
 import java.lang.reflect.Type;
 
 /**
- * A kind of resource: where the API serves it, and the types of its spec and status.
+ * The name of a kind of resource in the Kubernetes API, with the Java types of its spec and status. Declare it once as
+ * a constant:
+ *
+ * <pre>{@code
+ * record SiteSpec(String host, int replicas) {}
+ * record SiteStatus(int readyReplicas) {}
+ *
+ * static final Kind<SiteSpec, SiteStatus> SITE =
+ *         Kind.of("example.com", "v1", "Site", SiteSpec.class, SiteStatus.class);
+ * }</pre>
+ *
+ * <p>Users then write {@code apiVersion: example.com/v1} and {@code kind: Site}. Pass the constant to {@code Crd.hub}
+ * to generate the CRD, and to {@link Controller#of} to reconcile the resources. Each API version needs a {@code Kind}
+ * of its own.
  *
  * @param group the API group; empty for the core group
  * @param version the API version, for example {@code v1beta1}
@@ -23,9 +36,11 @@ public record Kind<S, T>(
         implements ObjectKind<CustomObject<S, T>> {
 
     /**
-     * A namespaced kind whose plural is the English rule's; {@link #plural(String)} gives another. Logs a warning for
-     * each of Jackson's annotations that the library cannot honour. For classes that were written for fabric8, use
-     * {@code Fabric8.kind} of the module operator-lib-fabric8.
+     * Declares a namespaced kind. The plural follows the English rules, as in {@code sites}; call
+     * {@link #plural(String)} for an irregular plural. For a kind without a status, pass {@code Void.class}.
+     *
+     * <p>The method logs a warning for each of Jackson's annotations that the library cannot honour. For classes that
+     * were written for fabric8, use {@code Fabric8.kind} of the module operator-lib-fabric8.
      */
     public static <S, T> Kind<S, T> of(String group, String version, String kind, Class<S> spec, Class<T> status) {
         JacksonCheck.check(spec);
@@ -34,10 +49,15 @@ public record Kind<S, T>(
     }
 
     /**
-     * One of Kubernetes' own kinds, for example {@code Kind<V1DeploymentSpec, V1DeploymentStatus> kind =
-     * Kind.builtIn(V1Deployment.class)}. The types on the left must be those of the class's {@code getSpec} and
-     * {@code getStatus}; a kind without a spec, such as ConfigMap, has its whole object there, and one without a
-     * status {@link Void}.
+     * Declares one of Kubernetes' own kinds, so that a controller can reconcile it.
+     *
+     * <pre>{@code
+     * Kind<V1DeploymentSpec, V1DeploymentStatus> kind = Kind.builtIn(V1Deployment.class);
+     * }</pre>
+     *
+     * <p>The compiler cannot check the types on the left: use those of the class's {@code getSpec} and
+     * {@code getStatus}. For a kind without a spec, such as ConfigMap, the first type is the class itself. For a kind
+     * without a status, the second type is {@link Void}.
      *
      * @throws IllegalArgumentException if the class stands for none of Kubernetes' own kinds
      */

@@ -22,13 +22,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a {@link Reconciler}: one resource, the objects that it owns and watches, the state of external systems,
- * and the outcome of the last plan. A snapshot: no object in it is older than the operator's last write of it, even if a
- * former leader or process made that write.
+ * Everything that your {@link Reconciler} may read: one resource, the objects that the resource owns and watches, the
+ * state of external systems, and the outcome of the last plan. The {@link Controller} declares which objects and
+ * systems those are.
  *
  * <pre>{@code
  * boolean deployed = seen.owned(V1Deployment.class, seen.meta().name() + "-web").isPresent();
  * }</pre>
+ *
+ * <p>An observation is a snapshot, so its methods send no requests. It includes the operator's earlier writes, even
+ * those of a former leader: a child that your last plan has created is there. A change by another client may be
+ * missing, and then causes another reconcile.
+ *
+ * <p>In a unit test, build an observation with {@link #of(Kind, String, String, Object)}.
  */
 public final class Observed<S, T> {
     private static final String NOT_POLLED = "not polled yet";
@@ -68,7 +74,10 @@ public final class Observed<S, T> {
         this.restMissing = builder.restMissing;
     }
 
-    /** Builds an observation of a resource; what is not added is an error of the controller when it is used. */
+    /**
+     * Begins an observation of a resource with your own metadata or status. Add every kind and external state that the
+     * reconciler reads, even if it is empty: reading anything else throws an exception.
+     */
     public static <S, T> Builder<S, T> of(Kind<S, T> kind, Resource<S, T> resource) {
         return new Builder<>(kind, resource, false);
     }
@@ -141,8 +150,9 @@ public final class Observed<S, T> {
     }
 
     /**
-     * Why objects may be missing from this observation, as messages for people; usually empty. The library then prunes nothing. Check it
-     * before you report an object as absent, or {@linkplain Plan#delete delete} one because another is.
+     * The reasons why objects may be missing from this observation, such as a namespace that cannot be watched. The
+     * list is usually empty. While it has entries, the library prunes nothing. Check the list yourself before you
+     * report an object as absent, or {@linkplain Plan#delete delete} something because an object is absent.
      */
     public List<String> unknown() {
         return unknown;
@@ -193,7 +203,8 @@ public final class Observed<S, T> {
     }
 
     /**
-     * The objects of a type that this resource owns, by UID, in the order of their names.
+     * The resource's children of a type, sorted by name. A child is an object with an owner reference to this
+     * resource's UID.
      *
      * @param type their class, or the class that the controller transforms them to
      * @throws IllegalArgumentException if the controller does not {@linkplain Controller#owns own} the type
@@ -333,7 +344,7 @@ public final class Observed<S, T> {
         return lastOutcome;
     }
 
-    /** The time of this observation. */
+    /** The time of this observation. Use it instead of the system clock, so that tests can control the time. */
     public Instant now() {
         return now;
     }
@@ -343,7 +354,11 @@ public final class Observed<S, T> {
         return nonce;
     }
 
-    /** Metadata for an object named after this resource, {@code <name>-<suffix>}, and owned by it. */
+    /**
+     * Metadata for a child, with this resource's namespace and an owner reference. For the Site {@code hello},
+     * {@code childMeta("web")} has the name {@code hello-web}. Kubernetes deletes the child when the resource is
+     * deleted.
+     */
     public V1ObjectMeta childMeta(String suffix) {
         return ownedMeta(meta().name() + "-" + suffix);
     }

@@ -26,7 +26,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
 /**
- * An operator: controllers and CRDs under one name. An immutable value: each method returns a new operator.
+ * The entry point of your program: it combines your CRDs and controllers, and runs them. Each method returns a new
+ * operator, so chain the calls.
  *
  * <pre>{@code
  * public static void main(String[] args) {
@@ -37,6 +38,9 @@ import java.util.stream.Stream;
  *             .run(args);
  * }
  * }</pre>
+ *
+ * <p>Call {@link #run} if the operator is the whole program, and {@link #serve} inside an application of your own.
+ * Before you run a second replica, add {@link #leaderElection}.
  */
 public final class Operator {
     /** The default port of {@code /healthz}, {@code /readyz} and {@code /metrics}. */
@@ -51,7 +55,10 @@ public final class Operator {
         this.parts = parts;
     }
 
-    /** An operator with this name, to which you add CRDs and controllers. */
+    /**
+     * Begins an operator, to which you add CRDs and controllers. Keep the name in later releases: Kubernetes records
+     * under this name which fields the operator has written.
+     */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
         FormerBehavior.select(System.getenv()); // reports a typo before anything is written or printed
@@ -59,8 +66,9 @@ public final class Operator {
     }
 
     /**
-     * Selects the rules by which the library treats this operator. Use the latest {@link Defaults} for a new operator. Without this
-     * call, an operator has the rules of release 0.2.0.
+     * Selects the rules by which plans are carried out, so that an upgrade of the library cannot change them. In a new
+     * operator, pass the latest {@link Defaults}. Without this call you get {@link Defaults#V0_2}, which has no
+     * {@link Plan#applyAndWait}, for example.
      *
      * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
      */
@@ -74,7 +82,10 @@ public final class Operator {
         return new Operator(parts.withAddedCrds(plus(parts.addedCrds(), crd)));
     }
 
-    /** Sets what to do about the CRDs at startup; the default is {@link CrdPolicy#APPLY}. */
+    /**
+     * Sets whether the operator installs its CRDs. The default is {@link CrdPolicy#APPLY}. Choose
+     * {@link CrdPolicy#CHECK} if an administrator or Helm installs them.
+     */
     public Operator crdPolicy(CrdPolicy other) {
         return new Operator(parts.withPolicy(other));
     }
@@ -90,7 +101,10 @@ public final class Operator {
         return new Operator(parts.withControllers(all));
     }
 
-    /** Adds options for the controllers of one kind. Those of several calls add up, but must not set different retry delays. */
+    /**
+     * Adds options, such as retry delays, for the controllers of one kind. You can call this method several times for a
+     * kind, but the calls must not set different retry delays.
+     */
     public Operator options(ControllerOptions options) {
         return new Operator(parts.withOptions(plus(parts.options(), options)));
     }
@@ -100,8 +114,10 @@ public final class Operator {
     }
 
     /**
-     * Restricts the operator to these namespaces; an empty list means all. When it is {@link #run} or {@link #serve served},
-     * the names in the variable {@code OPERATORLIB_NAMESPACES} replace them. The {@link #installManifest} sets it.
+     * Restricts the operator's watches and generated roles to these namespaces. An empty list means all namespaces.
+     *
+     * <p>With {@link #run} and {@link #serve}, the variable {@code OPERATORLIB_NAMESPACES} replaces this list, so that
+     * an administrator can choose the namespaces. The {@link #installManifest} sets that variable.
      */
     public Operator namespaces(List<String> names) {
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));
@@ -123,8 +139,9 @@ public final class Operator {
     }
 
     /**
-     * Reconciles only the resources in namespaces that have this label, and those of earlier calls. Namespaces can get and
-     * lose the label while the operator runs. The caches and the permissions still cover all {@link #namespaces}.
+     * Reconciles only the resources in namespaces that have this label. After several calls, a namespace needs all the
+     * labels. Namespaces can get and lose a label while the operator runs, so the caches and the permissions still
+     * cover all {@link #namespaces}.
      *
      * @throws IllegalArgumentException if the key or the value cannot be that of a label
      */
@@ -208,7 +225,10 @@ public final class Operator {
         return new Operator(parts.withAdmission(plus(parts.admission(), webhook)));
     }
 
-    /** Sets what the {@link #installManifest} and the Helm chart need beyond the operator's definition. */
+    /**
+     * Adapts the {@link #installManifest} and the Helm chart, for example with an image, variables or further
+     * permissions.
+     */
     public Operator installation(Installation other) {
         return new Operator(parts.withInstallation(other));
     }
@@ -249,8 +269,8 @@ public final class Operator {
     }
 
     /**
-     * The operator's name. It is the field manager of an only controller; each of several controllers applies under a name such as
-     * {@code site-operator/sites.example.com}.
+     * The operator's name. If the operator has one controller, the name is also its field manager. With several
+     * controllers, each has a field manager such as {@code site-operator/sites.example.com}.
      */
     public String name() {
         return parts.name();
@@ -281,11 +301,15 @@ public final class Operator {
     }
 
     /**
-     * The RBAC manifests of this operator in YAML, derived from its controllers. The roles with the operator's name have
-     * the permissions that it always needs; the roles {@code <name>-plans} let its plans write the kinds that it owns. The
-     * permissions for the Lease and the webhook server are in a Role of their namespace, by default {@code POD_NAMESPACE}.
-     * Rules that are marked as optional repeat those for the watched namespaces, and allow writes of watched kinds.
-     * {@link #installManifest} has no optional rules.
+     * The operator's RBAC roles in YAML, for an installation that you write yourself. {@link #installManifest} already
+     * includes roles.
+     *
+     * <p>The roles with the operator's name have the permissions that the operator always needs. The roles
+     * {@code <name>-plans} let plans write the kinds that the controllers own. The permissions for the Lease and the
+     * webhook server are in a Role of their namespace, by default {@code POD_NAMESPACE}.
+     *
+     * <p>Some rules are marked as optional, and {@link #installManifest} leaves them out. They repeat the permissions
+     * for the Lease and the webhook server in the watched namespaces, and allow writes of watched kinds.
      */
     public String rbacManifests() {
         return parts.rbacManifests();
@@ -329,12 +353,12 @@ public final class Operator {
     }
 
     /**
-     * Starts the operator in threads of its own with everything that it has when it is {@link #run}, and returns at once:
-     * the server for probes and metrics, the webhooks, the event sources, and the check of its permissions. For a program
-     * with its own {@code main}, which also calls {@link RunningOperator#stop}.
+     * Starts the operator inside your own application, and returns at once. Like {@link #run}, this method starts the
+     * controllers, the server for probes and metrics, the webhooks, the event sources and the check of permissions.
+     * Call {@link RunningOperator#stop} when your application ends.
      *
-     * <p>The threads do not keep the process alive, unless the environment has {@link Schedulers#system(ThreadFactory)
-     * a scheduler} that makes other ones.
+     * <p>By default, the operator's threads do not keep the process alive. To change that, give the environment
+     * {@link Schedulers#system(ThreadFactory) a scheduler with your own thread factory}.
      *
      * @throws UncheckedIOException if it cannot listen on its port
      * @throws IllegalStateException if the webhook server is behind a Service and this process does not run in a pod, or

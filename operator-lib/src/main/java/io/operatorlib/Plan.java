@@ -70,12 +70,18 @@ public record Plan<T>(
      */
     public record Note(boolean warning, String reason, String message) {}
 
-    /** A plan that reports this status. */
+    /**
+     * Begins a plan that reports this status. A plan is immutable, so use the result of each further call: a line with
+     * only {@code plan.apply(service);} has no effect.
+     */
     public static <T> Plan<T> of(T status) {
         return new Plan<>(status, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
 
-    /** A plan that leaves the fields of the status as they are. It can still report conditions. */
+    /**
+     * Begins an empty plan, which leaves the fields of the status as they are. Use it if you have nothing new to
+     * report, for a cleanup, or for a part that you join with {@link #and}. You can still add steps and conditions.
+     */
     public static <T> Plan<T> withoutStatus() {
         return new Plan<>(null, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
@@ -90,13 +96,15 @@ public record Plan<T>(
     }
 
     /**
-     * Asks the API server whether it would {@linkplain #create create} an object, and stores nothing. A refusal fails the step like
-     * that of a creation: see {@link Outcome.Failed#dryRun()}. This tries a successor before its predecessor is deleted, so a
-     * name that is taken and a quota that is exceeded count as accepted.
+     * Asks the API server whether it would {@linkplain #create create} an object, and stores nothing. Use it before you
+     * delete the object's predecessor, so that a refusal stops the plan while the predecessor still runs:
      *
      * <pre>{@code
      * return plan.dryRun(desiredPod).delete(outdatedPod);
      * }</pre>
+     *
+     * <p>The predecessor still holds the name and its share of the quota, so a taken name and an exceeded quota count
+     * as accepted. Any other refusal fails the step; see {@link Outcome.Failed#dryRun()}.
      *
      * @throws IllegalArgumentException if the object was read from the API rather than built
      */
@@ -115,10 +123,16 @@ public record Plan<T>(
     }
 
     /**
-     * Creates or updates an object by server-side apply. The object gets the fields given here, and loses those that an
-     * earlier apply has set and this one does not. Fields that others have set stay. The first apply also removes the
-     * fields that the operator has created or patched before, except the keys of a Secret. The step fails if another resource
-     * of this kind owns the object, or if it would add an owner to an object that something else controls.
+     * Creates or updates an object by server-side apply. Build the object anew in each plan, with only the fields that
+     * you care about. The library sends no request if the live object already matches.
+     *
+     * <p>If you leave out a field that you have applied before, the field is removed. Fields that other clients have
+     * set stay. The first apply also removes the fields that the operator has created or patched before, except the
+     * keys of a Secret.
+     *
+     * <p>The step fails if the name is taken: if another resource of this kind owns the object, or if you would add an
+     * owner to an object that something else controls. To adopt another client's object that has no owner, see
+     * {@link ControllerOptions#adoptOwnerless(Class)}.
      *
      * @throws IllegalArgumentException if the object was read from the API rather than built: fields that its class
      *     does not know would be removed
@@ -162,8 +176,10 @@ public record Plan<T>(
     }
 
     /**
-     * Creates a Secret with random values, unless it exists, and {@linkplain #remember remembers} that. A value is never
-     * generated twice: if anything but a plan deletes the Secret, the step fails with the reason {@code SecretLost}.
+     * Creates a Secret with random values, such as a password, unless the Secret exists. Keep this step in every plan.
+     *
+     * <p>A new password could lock an application out of its data. So if anything but a plan deletes the Secret, the
+     * step fails with the reason {@code SecretLost}, unless the Secret is {@link GeneratedSecret#renewable}.
      */
     public Plan<T> generate(GeneratedSecret secret) {
         return then(new Step.Generate(secret));
@@ -215,7 +231,10 @@ public record Plan<T>(
         return then(new Step.Prune(Objects.requireNonNull(kind)));
     }
 
-    /** Leaves an object as it is, and protects it from {@linkplain #prune() pruning}. Only its kind, namespace and name count. */
+    /**
+     * Protects a child from {@linkplain #prune() pruning} without applying it, for example while its part of the spec
+     * is invalid. The argument needs only the child's kind, namespace and name.
+     */
     public Plan<T> keep(KubernetesObject object) {
         return then(new Step.Keep(object));
     }
@@ -492,7 +511,10 @@ public record Plan<T>(
         return run(new FinalizerRelease(Objects.requireNonNull(finalizer)));
     }
 
-    /** Reconciles the resource again after this time, even if nothing changes. */
+    /**
+     * Reconciles the resource again after this time, even if nothing changes. There is no periodic resync, so use this
+     * method for scheduled work. Each plan replaces the timer of the previous plan.
+     */
     public Plan<T> requeueAfter(Duration time) {
         return new Plan<>(status, steps, conditions, notes, finalizers, Optional.of(time));
     }

@@ -42,8 +42,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds what many operators need: workloads, Services, Ingresses, PersistentVolumeClaims, RoleBindings, and hashes of
- * configuration. The results are client-java's models, which the caller may change. {@link Pods} has the parts of a pod.
+ * Builders for the objects that most operators apply: workloads, Services, Ingresses, PersistentVolumeClaims and
+ * RoleBindings.
+ *
+ * <pre>{@code
+ * var labels = Map.of("site", seen.meta().name());
+ * return plan.apply(Resources.deployment(seen.childMeta("web"), labels, 2, template))
+ *         .apply(Resources.service(seen.childMeta("web"), labels, Map.of("http", 8080)));
+ * }</pre>
+ *
+ * <p>The results are ordinary client-java models, so you can set further fields before you apply them. {@link Pods}
+ * builds the parts of a pod, and {@link #contentHash(List)} helps to restart pods when their configuration changes.
  */
 public final class Resources {
     /** 128 bits: no collision by chance, and short enough for a label. */
@@ -159,8 +168,8 @@ public final class Resources {
     }
 
     /**
-     * A Deployment with a copy of the template. The labels of the selector are added to the copy, over any that a user's
-     * {@link PartialPodTemplate} has set.
+     * A Deployment with a copy of the template. The selector's labels are added to the copy last, so a user's
+     * {@link PartialPodTemplate} cannot break the selector.
      */
     public static V1Deployment deployment(
             V1ObjectMeta meta, Map<String, String> selector, int replicas, V1PodTemplateSpec template) {

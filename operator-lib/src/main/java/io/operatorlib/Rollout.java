@@ -34,18 +34,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A desired Deployment, StatefulSet, DaemonSet or Job, and how far the cluster has come towards it. An immutable value.
+ * A Deployment, StatefulSet, DaemonSet or Job that you want, compared with the one in the cluster. Use a rollout to
+ * report {@code Ready} only when the new pods run, or to hold back later steps with {@link Plan#applyAndWait}. A
+ * rollout is immutable.
  *
  * <pre>{@code
  * var server = Rollout.of(seen, deployment(seen));
  * return Plan.of(status).apply(server).condition(server.readyCondition());
  * }</pre>
  *
- * <p>{@link Plan#apply(Rollout)} writes a hash of the spec into the annotation {@code operatorlib.io/revision} of the workload.
- * So the pods of an earlier spec never count as ready, not even in the reconcile that changes it. The annotation restarts no pod.
+ * <p>Pods of an earlier spec never count as ready, not even in the reconcile that changes the spec. For that,
+ * {@link Plan#apply(Rollout)} writes a hash of the spec into the workload's annotation {@code operatorlib.io/revision},
+ * which restarts no pod.
  *
- * <p>A Job runs once for each change of its spec. The former Job and its pods are deleted first, also if they still run. A
- * success is {@linkplain Plan#remember remembered}, so deleting the Job does not repeat it. Deleting a failed Job does.
+ * <p>A Job runs once for each change of its spec, or as {@link #oncePer} says. The former Job and its pods are deleted
+ * first, even if they still run. The library {@linkplain Plan#remember remembers} a success, so deleting a successful
+ * Job does not run it again. To retry a failed Job, delete it.
  */
 public final class Rollout {
     /** The name of a Job becomes a label of its pods. */
@@ -130,9 +134,11 @@ public final class Rollout {
     }
 
     /**
-     * Runs a Job again only when this text changes, rather than at each change of its spec. Use it for work that a new image or
-     * a new release of the operator must not repeat, such as an import. The last success counts until the Job of another
-     * text succeeds, so the revert of a mistake repeats nothing.
+     * Runs a Job again only when this text changes, rather than at each change of the Job's spec. For an import, pass
+     * the name of the source, so that a new image does not repeat the import.
+     *
+     * <p>The last success counts until the Job of another text succeeds. So if a user mistypes the source and then
+     * reverts the edit, the import is not repeated.
      */
     public Rollout oncePer(String input) {
         require("oncePer", "Job");

@@ -16,18 +16,24 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The conversion between the versions of a kind: an immutable value, with two functions for each version that is not the
- * hub.
+ * The functions that convert a custom resource between its API versions, for example after you have renamed a field.
+ * The <i>hub</i> is the version that the API server stores. Each other version is a <i>spoke</i>, with one function to
+ * the hub and one back:
  *
  * <pre>{@code
  * Conversion.hub(SITE).spoke(SITE_V1BETA1, SiteOperator::toHub, SiteOperator::fromHub)
  * }</pre>
  *
- * <p>Fields that one version cannot express are kept in an annotation, and merged with later changes. List entries are
- * matched by their keys. A field that an old client deleted stays deleted, and one that it did not see is kept.
+ * <p>A conversion is immutable. To serve it, pass it to {@link ConversionServer#converting}, and that server to
+ * {@code Operator.webhookServer}. Add each spoke to the CRD too. To test it, implement {@code ConversionContract} of
+ * the test kit.
  *
- * <p>The API server also has incomplete objects converted. A typed function gets them with placeholders in the absent
- * fields, and is called several times, so it must be pure.
+ * <p>Your functions may leave out a field that the other version lacks. The library keeps the value in an annotation,
+ * and puts it back in the opposite conversion. A client's edits in between take effect, including deletions. List
+ * entries are matched by their keys.
+ *
+ * <p>Your functions must be pure. During a server-side apply, the API server sends incomplete objects, and the library
+ * then calls a typed function several times, with placeholders in the absent fields.
  *
  * @param <S> the type of the hub's spec
  * @param <T> the type of the hub's status
@@ -49,7 +55,7 @@ public final class Conversion<S, T> {
         this.converter = new Converter(hub, schema, this.spokes, annotation);
     }
 
-    /** A kind at the version that all others are converted to and from. */
+    /** Begins a conversion with its hub: the stored version, to and from which all other versions are converted. */
     public static <S, T> Conversion<S, T> hub(Kind<S, T> kind) {
         return hub(kind, Crd.hub(kind));
     }
@@ -64,7 +70,10 @@ public final class Conversion<S, T> {
         return new Conversion<>(kind, crd, SchemaNode.of(crd, kind), List.of(), kind.group() + "/conversion-data");
     }
 
-    /** Adds a version with the same status type as the hub. */
+    /**
+     * Adds a version whose status has the same type as the hub's, so the two functions convert only the spec. Do not
+     * throw for an invalid value: one object that cannot be converted makes the whole list unreadable.
+     */
     public <A> Conversion<S, T> spoke(Kind<A, T> kind, Function<A, S> toHub, Function<S, A> fromHub) {
         return with(
                 kind,

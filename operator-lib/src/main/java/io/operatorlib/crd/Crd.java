@@ -54,7 +54,8 @@ public final class Crd {
     }
 
     /**
-     * The CRD of a kind, in whose version objects are stored.
+     * Generates a CRD from the types of a kind. The kind's version becomes the <i>hub</i>: the version in which the API
+     * server stores objects. You can add other versions with {@link #spoke}.
      *
      * @throws IllegalArgumentException if a field has a type or a default without a schema; the message names each such field
      *     and what to use instead
@@ -131,9 +132,12 @@ public final class Crd {
     }
 
     /**
-     * Adds a version that is served and not stored. Its schema is that of its types. A spec is optional unless the version
-     * is {@link CrdVersion#strict}. If its status type has conditions, they keep their form: that of the type, or that of
-     * the installed CRD if the version has been its hub.
+     * Adds a <i>spoke</i>: a version that clients can use, but in which nothing is stored. If its fields differ from
+     * the hub's, the operator also needs a {@code Conversion}, or the API server drops those fields.
+     *
+     * <p>The schema is generated from the version's types. A spec is optional unless the version is
+     * {@link CrdVersion#strict}. If the status type has conditions, their schema follows that type. If the version has
+     * been the hub of the installed CRD, the conditions keep their installed schema instead.
      *
      * @throws IllegalArgumentException if the version belongs to another kind, or was added already
      */
@@ -216,9 +220,10 @@ public final class Crd {
     }
 
     /**
-     * Sets the oldest {@linkplain #revision revision} from which users may upgrade directly. {@code CrdRevisions} of the test kit
-     * no longer compares this CRD with earlier ones. If the operator refuses to replace an earlier one, it names the revision to
-     * install first.
+     * Declares that users must install this {@linkplain #revision revision} or a later one first, for example because
+     * it deprecates a version that you now stop serving. {@code CrdRevisions} of the test kit then ignores earlier
+     * revisions. If the operator refuses to replace an earlier revision, its message names the revision to install
+     * first.
      *
      * @throws IllegalArgumentException if the number is not positive
      */
@@ -274,9 +279,11 @@ public final class Crd {
     }
 
     /**
-     * Replaces an existing CRD of the same name that another program has made, as soon as no stored object is left that
-     * this CRD would refuse. It may have no schema, or that of another generator, such as fabric8's: then the constraints that
-     * this library adds by itself do not count as breaking. A removed field or another type still does.
+     * Lets the operator replace a CRD that another program has installed, either without a schema or from a generator
+     * such as fabric8's. The operator waits until all stored objects fit the new schema.
+     *
+     * <p>The constraints that this library adds by itself, such as the bounds of an {@code int}, then do not count as
+     * breaking changes. A removed field or a changed type is still refused.
      */
     public Crd adoptExisting() {
         return with(settings.withAdopting(true));

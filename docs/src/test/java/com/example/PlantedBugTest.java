@@ -56,7 +56,7 @@ class PlantedBugTest {
                 .given(KIND, "hello", new WebsiteSpec("Hello", "It works."))
                 .edit("another title", KIND, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
                 .edit("the old title", KIND, "hello", spec -> new WebsiteSpec("Hello", spec.page()))
-                .eventually("the page has the title, and somebody serves it", WebsiteChaosTest::isServed);
+                .eventually("the page has the title, and somebody serves it", WebsiteFaultsTest::isServed);
     }
 
     @Test
@@ -64,7 +64,7 @@ class PlantedBugTest {
         var crash = catchThrowable(() -> Chaos.of(1).crashPoints(scenario()).orThrow());
         assertOnThePage(crash, 4);
         var failure = catchThrowable(
-                () -> Chaos.of(20).into(folder).play(scenario().fault(WebsiteChaosTest.serviceIsDeleted())));
+                () -> Chaos.of(20).into(folder).play(scenario().fault(WebsiteFaultsTest.serviceIsDeleted())));
         assertThat(failure).isInstanceOf(ChaosFailure.class);
         assertOnThePage(failure, 5);
     }

@@ -1,5 +1,9 @@
 package io.operatorlib.docs;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import io.operatorlib.testing.chaos.UserAction;
 import static io.operatorlib.docs.GreetingOperator.GREETING;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,6 +69,25 @@ class GreetingChaosTest {
         assertThat(report.times()).containsKey("SECOND_RESOURCE");
         assertThat(chaos.every(10).neighbours(single).times()).doesNotContainKey("SECOND_RESOURCE");
     }
+
+@LargeOnly
+@Test
+void itCopesWithWhatUsersDo() throws IOException {
+var chaos = Chaos.of(1);
+var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
+.given(GREETING, "hello", new GreetingSpec("hello"))
+.edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+.eventually("the page shows the text", GreetingChaosTest::showsTheText);
+// region user-actions
+ChaosReport report = chaos.userActions(scenario);
+System.out.println(report.table());
+// endregion
+// region without-user-action
+var single = scenario.withoutUserAction(UserAction.EXPORTED_COPY, "a cluster has only one Greeting");
+// endregion
+assertThat(Files.readAllLines(Path.of("testing/user-actions.md"))).containsSequence(report.table().lines().filter(line -> !line.startsWith("not checked")).toList());
+assertThat(chaos.userActions(single).times()).doesNotContainKey("EXPORTED_COPY");
+}
 
     @LargeOnly
     // region replicas

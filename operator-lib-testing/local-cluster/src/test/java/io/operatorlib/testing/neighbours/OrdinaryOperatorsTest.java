@@ -1,6 +1,11 @@
 package io.operatorlib.testing.neighbours;
 
+import java.util.function.Function;
+import io.operatorlib.Resources;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1CronJobSpec;
@@ -145,6 +150,18 @@ class OrdinaryOperatorsTest {
         assertThat(runBeside(Neighbour.LONGEST_NAME, scenario).table())
                 .contains("63 characters (passed only by reporting");
     }
+
+@Test
+void aRetainedPasswordMayStayOnlyBesideAClaim() {
+Function<Boolean, ChaosScenario<SimCluster>> retaining = withClaim -> Apps.scenario("retains its Secret", ports -> Controller.of(Apps.KIND).owns(V1Secret.class).owns(V1PersistentVolumeClaim.class).reconcile(seen -> {
+var plan = Apps.reported(seen).generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login"))).password("password").retained());
+var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().namespace("default").name("data"), "1Gi", null);
+return withClaim ? plan.apply(claim) : plan;
+}));
+
+assertThat(runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(true)).seeds()).isEqualTo(2);
+assertThatThrownBy(() -> runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(false))).hasMessageContaining("secrets default/web-login, which has no owner");
+}
 
     private static ChaosReport runBeside(Neighbour only, ChaosScenario<SimCluster> scenario) {
         for (Neighbour other : Neighbour.values()) {

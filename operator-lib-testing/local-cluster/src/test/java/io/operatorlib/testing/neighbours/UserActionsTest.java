@@ -50,7 +50,6 @@ class UserActionsTest {
         assertThat(failure).isInstanceOf(ChaosFailure.class);
         List<String> lines =
                 String.valueOf(failure.getMessage()).lines().limit(10).toList();
-        System.out.println(String.join("\n", lines));
         assertThat(lines.get(0)).contains("failed after " + action, headline);
         assertThat(lines.get(1)).startsWith("  user action: ");
         assertThat(lines.get(2)).contains("replay: mvn test ", "store/" + action + "/");

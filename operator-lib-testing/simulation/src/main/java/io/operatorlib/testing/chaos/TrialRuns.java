@@ -105,14 +105,14 @@ final class TrialRuns<W> {
                 scenario.name(),
                 injected,
                 times,
-                String.join("\n", rows) + ChaosReport.formatNotChecked(notChecked(results.values(), missing)),
+                String.join("\n", rows) + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet())),
                 missing,
                 simulated.stream().min(Comparator.naturalOrder()).orElse(Duration.ZERO),
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
                 Duration.ofNanos(clock.nanoTime() - began));
     }
 
-    private Set<String> notChecked(Collection<Result> results, List<String> missing) {
+    private Set<String> notChecked(Collection<Result> results, List<String> missing, Set<String> played) {
         var subjects = new LinkedHashSet<String>();
         results.forEach(result -> subjects.addAll(result.notChecked()));
         long reported =
@@ -125,7 +125,7 @@ final class TrialRuns<W> {
             subjects.add("the " + set.noun() + "s "
                     + missing.stream()
                             .map(why -> why.substring(0, why.indexOf(':')))
-                            .distinct()
+                            .distinct().map(kind -> played.contains(kind) ? kind + " in part" : kind)
                             .toList());
         }
         if (every > 1) {

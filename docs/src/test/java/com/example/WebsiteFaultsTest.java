@@ -13,7 +13,7 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.chaos.Fault;
 
-class WebsiteChaosTest {
+class WebsiteFaultsTest {
 
     @ChaosTest
     void theTitleIsServedDespiteFaults(Chaos chaos) {
@@ -21,7 +21,7 @@ class WebsiteChaosTest {
                 .given(KIND, "hello", new WebsiteSpec("Hello", "It works."))
                 .edit("another title", KIND, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
                 .edit("the old title", KIND, "hello", spec -> new WebsiteSpec("Hello", spec.page()))
-                .eventually("the page has the title, and somebody serves it", WebsiteChaosTest::isServed);
+                .eventually("the page has the title, and somebody serves it", WebsiteFaultsTest::isServed);
         chaos.crashPoints(website).orThrow();
         chaos.play(website.fault(serviceIsDeleted()));
     }

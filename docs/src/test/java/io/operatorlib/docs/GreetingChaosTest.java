@@ -1,9 +1,5 @@
 package io.operatorlib.docs;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.operatorlib.testing.chaos.UserAction;
 import static io.operatorlib.docs.GreetingOperator.GREETING;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +13,10 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.chaos.Fault;
 import io.operatorlib.testing.chaos.Neighbour;
+import io.operatorlib.testing.chaos.UserAction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
@@ -70,24 +70,28 @@ class GreetingChaosTest {
         assertThat(chaos.every(10).neighbours(single).times()).doesNotContainKey("SECOND_RESOURCE");
     }
 
-@LargeOnly
-@Test
-void itCopesWithWhatUsersDo() throws IOException {
-var chaos = Chaos.of(1);
-var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
-.given(GREETING, "hello", new GreetingSpec("hello"))
-.edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
-.eventually("the page shows the text", GreetingChaosTest::showsTheText);
-// region user-actions
-ChaosReport report = chaos.userActions(scenario);
-System.out.println(report.table());
-// endregion
-// region without-user-action
-var single = scenario.withoutUserAction(UserAction.EXPORTED_COPY, "a cluster has only one Greeting");
-// endregion
-assertThat(Files.readAllLines(Path.of("testing/user-actions.md"))).containsSequence(report.table().lines().filter(line -> !line.startsWith("not checked")).toList());
-assertThat(chaos.userActions(single).times()).doesNotContainKey("EXPORTED_COPY");
-}
+    @LargeOnly
+    @Test
+    void itCopesWithWhatUsersDo() throws IOException {
+        var chaos = Chaos.of(1);
+        var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
+                .given(GREETING, "hello", new GreetingSpec("hello"))
+                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+                .eventually("the page shows the text", GreetingChaosTest::showsTheText);
+        // region user-actions
+        ChaosReport report = chaos.userActions(scenario);
+        System.out.println(report.table());
+        // endregion
+        // region without-user-action
+        var single = scenario.withoutUserAction(UserAction.EXPORTED_COPY, "a cluster has only one Greeting");
+        // endregion
+        assertThat(Files.readAllLines(Path.of("testing/user-actions.md")))
+                .containsSequence(report.table()
+                        .lines()
+                        .filter(line -> !line.startsWith("not checked"))
+                        .toList());
+        assertThat(chaos.userActions(single).times()).doesNotContainKey("EXPORTED_COPY");
+    }
 
     @LargeOnly
     // region replicas

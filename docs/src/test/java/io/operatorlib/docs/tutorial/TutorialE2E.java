@@ -44,8 +44,9 @@ class TutorialE2E {
 
     private static final String WEBHOOK_PORT = "9443";
 
-/** The archetype's chaos test has hundreds of runs. A newcomer makes all of them. */
-private static final String CHAOS_SAMPLE = NEWCOMER ? "" : " -Doperatorlib.sim.every=20 -Doperatorlib.chaos.seeds=1";
+    /** The archetype's chaos test has hundreds of runs. A newcomer makes all of them. */
+    private static final String CHAOS_SAMPLE =
+            NEWCOMER ? "" : " -Doperatorlib.sim.every=20 -Doperatorlib.chaos.seeds=1";
 
     /** The second page continues in the project of the first. Its last commands show that no pod has restarted. */
     @Test
@@ -114,7 +115,8 @@ private static final String CHAOS_SAMPLE = NEWCOMER ? "" : " -Doperatorlib.sim.e
                 String port = freePort(); // no page has both
                 var page = Page.read(
                         Checkout.file("docs/" + name + ".md"),
-                        line -> line.replaceAll(FORWARDED_PORT + "|" + WEBHOOK_PORT, port).replaceFirst("^mvn -q test$", "$0" + CHAOS_SAMPLE));
+                        line -> line.replaceAll(FORWARDED_PORT + "|" + WEBHOOK_PORT, port)
+                                .replaceFirst("^mvn -q test$", "$0" + CHAOS_SAMPLE));
                 reader.follow(NEWCOMER ? page : page.withoutClone());
             }
         } finally {

@@ -1,9 +1,5 @@
 package io.operatorlib.testing.neighbours;
 
-import java.util.function.Function;
-import io.operatorlib.Resources;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +10,8 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1JobStatus;
 import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
@@ -30,6 +28,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
@@ -42,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,17 +151,28 @@ class OrdinaryOperatorsTest {
                 .contains("63 characters (passed only by reporting");
     }
 
-@Test
-void aRetainedPasswordMayStayOnlyBesideAClaim() {
-Function<Boolean, ChaosScenario<SimCluster>> retaining = withClaim -> Apps.scenario("retains its Secret", ports -> Controller.of(Apps.KIND).owns(V1Secret.class).owns(V1PersistentVolumeClaim.class).reconcile(seen -> {
-var plan = Apps.reported(seen).generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login"))).password("password").retained());
-var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().namespace("default").name("data"), "1Gi", null);
-return withClaim ? plan.apply(claim) : plan;
-}));
+    @Test
+    void aRetainedPasswordMayStayOnlyBesideAClaim() {
+        Function<Boolean, ChaosScenario<SimCluster>> retaining = withClaim -> Apps.scenario(
+                "retains its Secret",
+                ports -> Controller.of(Apps.KIND)
+                        .owns(V1Secret.class)
+                        .owns(V1PersistentVolumeClaim.class)
+                        .reconcile(seen -> {
+                            var plan = Apps.reported(seen)
+                                    .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                                            .password("password")
+                                            .retained());
+                            var claim = Resources.persistentVolumeClaim(
+                                    new V1ObjectMeta().namespace("default").name("data"), "1Gi", null);
+                            return withClaim ? plan.apply(claim) : plan;
+                        }));
 
-assertThat(runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(true)).seeds()).isEqualTo(2);
-assertThatThrownBy(() -> runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(false))).hasMessageContaining("secrets default/web-login, which has no owner");
-}
+        assertThat(runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(true)).seeds())
+                .isEqualTo(2);
+        assertThatThrownBy(() -> runBeside(Neighbour.GARBAGE_COLLECTOR, retaining.apply(false)))
+                .hasMessageContaining("secrets default/web-login, which has no owner");
+    }
 
     private static ChaosReport runBeside(Neighbour only, ChaosScenario<SimCluster> scenario) {
         for (Neighbour other : Neighbour.values()) {

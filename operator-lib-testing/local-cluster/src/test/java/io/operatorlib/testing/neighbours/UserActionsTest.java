@@ -52,7 +52,7 @@ class UserActionsTest {
                 String.valueOf(failure.getMessage()).lines().limit(10).toList();
         assertThat(lines.get(0)).contains("failed after " + action, headline);
         assertThat(lines.get(1)).startsWith("  user action: ");
-        assertThat(lines.get(2)).contains("replay: mvn test ", "store/" + action + "/");
+        assertThat(String.join("\n", lines)).contains("replay: mvn test ", "store/" + action + "/");
         return run(action, operator.apply(true));
     }
 

@@ -5,6 +5,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.OperatorErrors;
 import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
 import io.operatorlib.testing.internal.neighbours.Stage;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrialRuns<W> {
     private static final long SEED = 1;
+
+    /** Lines before the replay command, so that it and the operator's errors are among the first ten. */
+    private static final int DETAILS = 4;
 
     private final ChaosScenario<W> scenario;
     private final Check<W> reference;
@@ -105,7 +109,8 @@ final class TrialRuns<W> {
                 scenario.name(),
                 injected,
                 times,
-                String.join("\n", rows) + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet())),
+                String.join("\n", rows)
+                        + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet())),
                 missing,
                 simulated.stream().min(Comparator.naturalOrder()).orElse(Duration.ZERO),
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
@@ -125,7 +130,8 @@ final class TrialRuns<W> {
             subjects.add("the " + set.noun() + "s "
                     + missing.stream()
                             .map(why -> why.substring(0, why.indexOf(':')))
-                            .distinct().map(kind -> played.contains(kind) ? kind + " in part" : kind)
+                            .distinct()
+                            .map(kind -> played.contains(kind) ? kind + " in part" : kind)
                             .toList());
         }
         if (every > 1) {
@@ -210,12 +216,13 @@ final class TrialRuns<W> {
                     .map(TrialRuns::message)
                     .orElse("the run passed when it was repeated: runs must not share a server or other state");
             // the threads of a run that does not converge are in the timeline
-            var lines = run.journal().errors().addTo(message).stream()
-                    .filter(line -> !line.startsWith("  "))
+            var lines = message.lines()
+                    .filter(line -> !line.startsWith("  ") && !line.startsWith(OperatorErrors.EXCEPTION))
                     .toList();
             text.add("scenario \"" + scenario + "\" failed " + set.preposition() + " " + one.kind() + ": "
                     + lines.get(0));
             text.add("  " + set.noun() + ": " + one.trial().description());
+            lines.stream().skip(1).limit(DETAILS).forEach(line -> text.add("  " + line));
             run.failure()
                     .filter(failure -> failure.invariant().equals(Invariants.CONVERGES)
                             && !failure.difference().isEmpty())
@@ -223,7 +230,8 @@ final class TrialRuns<W> {
             text.add("  replay: "
                     + ReplayCommand.with(
                             "-D" + Chaos.REPLAY + "=" + ReplayCommand.quoted(name(one) + "/" + one.number())));
-            lines.stream().skip(1).forEach(line -> text.add("  " + line));
+            run.journal().errors().describe(lines.get(0)).forEach(line -> text.add("  " + line));
+            lines.stream().skip(1 + DETAILS).forEach(line -> text.add("  " + line));
             text.add("  timeline, for a browser: " + timeline(one, message, log));
             events = events.isEmpty() ? events(run) : events;
         }

@@ -8,7 +8,8 @@ import java.util.List;
 
 /** The last exception and the last refused write of an operator in one run. Reports show them early, because they are often the cause. */
 public final class OperatorErrors {
-    static final String EXCEPTION = "last exception: ";
+    /** How the line with the exception begins. */
+    public static final String EXCEPTION = "last exception: ";
 
     private static final String REFUSAL = "last refused write: ";
     private static final int CONFLICT = 409;

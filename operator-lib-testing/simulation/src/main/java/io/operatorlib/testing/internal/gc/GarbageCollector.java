@@ -77,6 +77,7 @@ public final class GarbageCollector {
     private final Map<String, KindRef> byKind = new HashMap<>();
     private final Map<String, OwnedObject> objects = new HashMap<>();
     private final Map<String, String> done = new HashMap<>();
+    private List<KindRef> followed = List.of();
 
     /** Whether another look at the objects can find something to do. */
     private boolean unsettled;
@@ -139,8 +140,13 @@ public final class GarbageCollector {
     }
 
     private void followKinds() {
+        List<KindRef> current = kinds.get();
+        if (current.equals(followed)) {
+            return;
+        }
+        followed = List.copyOf(current);
         var served = new TreeMap<String, KindRef>();
-        for (KindRef kind : kinds.get()) {
+        for (KindRef kind : followed) {
             byKind.put(kind.group() + "/" + kind.kind(), kind);
             if (!kind.kind().equals("Event")) { // Events have no owners or dependents, and there are many
                 served.putIfAbsent(kind.group() + "/" + kind.plural(), kind);

@@ -14,11 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread.
  *
- * <p><b>Guarantees.</b> The evidence must hold in every step that applies something. A wait or a check in such a step, or a
+ * <p><b>Guarantees.</b> The evidence must hold in every step but deletions. A wait or a check in such a step, or a
  * new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
  * container.
  */
@@ -37,10 +38,12 @@ final class Achievement {
     private final Testbed testbed;
     private final Supervisor supervisor;
     private final ClusterView view;
+    private final Traffic traffic;
     private boolean works;
     private String evidence = "";
 
-    Achievement(Scenario scenario, Testbed testbed, Supervisor supervisor, ClusterView view) {
+    Achievement(Scenario scenario, Testbed testbed, Supervisor supervisor, ClusterView view, Traffic traffic) {
+        this.traffic = traffic;
         this.scenario = scenario;
         this.testbed = testbed;
         this.supervisor = supervisor;
@@ -48,7 +51,7 @@ final class Achievement {
         // a check may concern only what the operator does before it throws
         boolean checksCount = scenario.faults().stream().noneMatch(FaultKind::isUserAction);
         this.works = scenario.steps().stream()
-                .anyMatch(step -> step.applies()
+                .anyMatch(step -> !step.deletes()
                         && (!step.waits().isEmpty()
                                 || (checksCount && !step.checks().isEmpty())));
     }
@@ -59,7 +62,7 @@ final class Achievement {
      * @throws CannotTestException after the last step, if the operator has achieved nothing
      */
     void judge(int step) throws IOException, InterruptedException {
-        if (!works && step > 0 && scenario.steps().get(step - 1).applies()) {
+        if (!works && step > 0 && !scenario.steps().get(step - 1).deletes()) {
             evidence = findEvidence();
             works = evidence.isEmpty();
         }
@@ -76,6 +79,9 @@ final class Achievement {
         }
         if (keepsFailing() && !reportsStatus()) {
             return "its reconciles keep failing, and no status reports success. "
+                    + traffic.activity("").refused().stream()
+                            .map(request -> "Always refused: " + request + ". ")
+                            .collect(Collectors.joining())
                     + findLines(EXCEPTION).stream()
                             .reduce((earlier, later) -> later)
                             .orElse("The operator's log has the error, if it has a logging backend.");

@@ -143,6 +143,31 @@ final class ActionChecks {
         return lost;
     }
 
+    /** The Jobs that came with a part, and did not run again although its claims, or else its workloads, are new. */
+    static List<Symptom> findSkippedJobs(StepObjects withPart, List<JsonObject> without, List<JsonObject> now) {
+        List<JsonObject> part = withPart.all().stream()
+                .filter(object -> StepObjects.find(without, object).isEmpty())
+                .toList();
+        Predicate<JsonObject> renewed = old -> now.stream()
+                .anyMatch(object -> ObjectId.patternOf(object).equals(ObjectId.patternOf(old))
+                        && !Json.uid(object).equals(Json.uid(old)));
+        boolean hasClaims =
+                now.stream().anyMatch(object -> Json.text(object, "kind").equals("PersistentVolumeClaim"));
+        boolean empty = part.stream()
+                .filter(object -> Json.text(object, "kind")
+                        .matches(hasClaims ? "PersistentVolumeClaim" : "Deployment|StatefulSet"))
+                .anyMatch(renewed);
+        return part.stream()
+                .filter(object -> empty
+                        && Json.text(object, "kind").equals("Job")
+                        && withPart.isChild(object)
+                        && !renewed.test(object))
+                .map(ObjectId::patternOf)
+                .map(job -> Symptom.ofAction(
+                        job.toString(), job + " did not run again, although its part was created anew"))
+                .toList();
+    }
+
     /** What is wrong after the resources were deleted. */
     List<Symptom> findLeftovers(StepObjects then, List<JsonObject> now) {
         var symptoms = new ArrayList<>(findUndeleted(then.resources(), now));

@@ -87,7 +87,7 @@ public final class Run {
     private RunResult playSteps() throws IOException, InterruptedException {
         var snapshots = new ArrayList<Snapshot>();
         var symptoms = new LinkedHashSet<Symptom>();
-        var achievement = new Achievement(scenario, testbed, supervisor, view);
+        var achievement = new Achievement(scenario, testbed, supervisor, view, traffic);
         String obstacle = "";
         for (int step = 0; step <= scenario.steps().size(); step++) {
             try {

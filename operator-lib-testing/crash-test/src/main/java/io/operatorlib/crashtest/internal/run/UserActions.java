@@ -145,12 +145,18 @@ final class UserActions {
                 "after the edit was reverted",
                 unlessReported(sameAsBefore(step)),
                 data,
-                now -> checks.findStaleVariables(objects, start, now));
+                now -> checks.findStaleVariables(objects, start, now),
+                now -> ActionChecks.findSkippedJobs(objectsAfter(step - 1), start.objects(), now.objects()));
         if (!wrong.isEmpty()) {
             return wrong;
         }
         restore(edited, step - 1, step);
-        return run.await("after the edit was reverted and made again", sameAsAfter(step, any -> true), data);
+        return run.await(
+                "after the edit was reverted and made again",
+                sameAsAfter(step, any -> true),
+                data,
+                now -> ActionChecks.findSkippedJobs(
+                        objects, snapshots.get(step - 1).objects(), now.objects()));
     }
 
     private List<Symptom> refuseEdit() throws IOException, InterruptedException, ImpossibleException {

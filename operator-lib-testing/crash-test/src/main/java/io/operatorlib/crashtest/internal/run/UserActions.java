@@ -132,7 +132,8 @@ final class UserActions {
                 now -> checks.compare(expected.get(step), start, now).stream()
                         .map(one -> one.actual().matches("<unrelated>|<changing>")
                                 ? one
-                                : new Difference(one.field(), one.actual(), one.expected()))
+                                : new Difference(
+                                        one.field(), /* expected= */ one.actual(), /* actual= */ one.expected()))
                         .map(Symptom::of)
                         .toList());
     }

@@ -11,12 +11,12 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.internal.state.Expectation;
 import io.operatorlib.testing.internal.state.Snapshot;
-import testsupport.Checkout;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.Checkout;
 
 /** The rules for the state after a user action, on made-up objects. */
 class ActionChecksTest {

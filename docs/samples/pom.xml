@@ -72,4 +72,21 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- Their crash tests start a JVM for each run and each crash, so only the nightly tests build them. -->
+    <profile>
+      <id>frameworks</id>
+      <activation>
+        <property>
+          <name>frameworks</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <modules>
+        <module>josdk-quarkus</module>
+        <module>josdk-spring-boot</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

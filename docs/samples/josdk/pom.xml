@@ -10,6 +10,19 @@
   <artifactId>josdk</artifactId>
 
   <dependencies>
+    <!-- The first two bring a Bouncy Castle and an SLF4J on which crash-test could not run without its own copies. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>1.7.36</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-server-mock</artifactId>
+      <version>@fabric8.version@</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
       <artifactId>operator-framework</artifactId>
@@ -23,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
-      <artifactId>crash-test</artifactId>
+      <artifactId>crash-test-shaded</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>

@@ -7,8 +7,8 @@ kind: ClusterRole
 metadata: {name: shop-operator}
 rules:
   - {apiGroups: [example.com], resources: [shops, shops/status], verbs: [get, list, watch, patch, update]}
-  - {apiGroups: [""], resources: [configmaps, persistentvolumeclaims], verbs: [get, create, patch]}
-  - {apiGroups: [apps], resources: [deployments], verbs: [get, create, patch]}
+  - {apiGroups: [""], resources: [configmaps, persistentvolumeclaims], verbs: [get, list, watch, create, patch]}
+  - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

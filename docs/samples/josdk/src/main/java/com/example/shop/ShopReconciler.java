@@ -8,11 +8,16 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.List;
 
 /** Gives each shop an account, a volume and a server. Each part can be repeated after a crash. */
 public class ShopReconciler implements Reconciler<Shop>, Cleaner<Shop> {
@@ -20,6 +25,16 @@ public class ShopReconciler implements Reconciler<Shop>, Cleaner<Shop> {
 
     public ShopReconciler(Billing billing) {
         this.billing = billing;
+    }
+
+    @Override
+    public List<EventSource<?, Shop>> prepareEventSources(EventSourceContext<Shop> context) {
+        return List.of(watch(ConfigMap.class, context), watch(Deployment.class, context));
+    }
+
+    private static <T extends HasMetadata> EventSource<T, Shop> watch(Class<T> kind, EventSourceContext<Shop> context) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(kind, Shop.class).build(), context);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
 
 /** What the test dependency must not do to this project. */
 class DependenciesTest {
@@ -14,6 +15,11 @@ class DependenciesTest {
         assertEquals(
                 new JavaTimeModule().version().toString(),
                 new ObjectMapper().version().toString());
+    }
+
+    @Test
+    void slf4jIsTheOldOneOfThisProject() {
+        assertEquals("1.7.36", Logger.class.getPackage().getImplementationVersion());
     }
 
     @Test

@@ -6,18 +6,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.operatorlib.crashtest.CrashTests;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
-/** Three reconcilers that work until they crash. */
+/** Four reconcilers that work until they meet a fault. */
 @Tag("planted-bugs")
 class PlantedBugsTest {
+    /** Watches no children. Their events cause further reconciles, which would make the bugs depend on timing. */
+    static class Unwatched extends ShopReconciler {
+        Unwatched(Billing billing) {
+            super(billing);
+        }
+
+        @Override
+        public List<EventSource<?, Shop>> prepareEventSources(EventSourceContext<Shop> context) {
+            return List.of();
+        }
+    }
+
     /** After a crash the ConfigMap is up to date, so nothing says that the pods are not. */
-    static class LosesRestart extends ShopReconciler {
+    static class LosesRestart extends Unwatched {
         LosesRestart(Billing billing) {
             super(billing);
         }
@@ -37,7 +54,7 @@ class PlantedBugsTest {
     }
 
     /** The status is written after the account is opened. */
-    static class LeaksAccount extends ShopReconciler {
+    static class LeaksAccount extends Unwatched {
         LeaksAccount(Billing billing) {
             super(billing);
         }
@@ -49,7 +66,7 @@ class PlantedBugsTest {
     }
 
     /** A generated name does not collide with that of the first attempt. */
-    static class DuplicatesClaim extends ShopReconciler {
+    static class DuplicatesClaim extends Unwatched {
         DuplicatesClaim(Billing billing) {
             super(billing);
         }
@@ -63,6 +80,29 @@ class PlantedBugsTest {
                 client.resource(claim).create();
             }
         }
+    }
+
+    /** JOSDK retries only a reconcile that throws. */
+    static class SwallowsError extends Unwatched {
+        SwallowsError(Billing billing) {
+            super(billing);
+        }
+
+        @Override
+        void claimVolume(Shop shop, KubernetesClient client) {
+            try {
+                super.claimVolume(shop, client);
+            } catch (KubernetesClientException e) {
+                LoggerFactory.getLogger(SwallowsError.class).warn("cannot claim the volume", e);
+            }
+        }
+    }
+
+    @Test
+    void aSwallowedErrorIsFound() {
+        assertFound(
+                SwallowsError::new,
+                "server-error patch persistentvolumeclaims a in step 1: PersistentVolumeClaim default/a");
     }
 
     @Test
@@ -92,7 +132,8 @@ class PlantedBugsTest {
                 })
                 .fixture(FakeBilling::new)
                 .setup(Path.of("k8s/crd.yaml"))
-                .apply(Path.of("k8s/shop.yaml"));
+                .apply(Path.of("k8s/shop.yaml"))
+                .waitFor("Shop/a status.currency=USD");
         // region java-step
         tests.step("switch to euros", run -> {
             try (var client = client(run)) {
@@ -100,9 +141,10 @@ class PlantedBugsTest {
             }
         });
         // endregion
-        tests.delete(Path.of("k8s/shop.yaml"))
+        tests.waitFor("Shop/a status.currency=EUR")
+                .delete(Path.of("k8s/shop.yaml"))
                 .check("no account", run -> run.fixture(FakeBilling.class).assertAccounts(0))
-                .set("faults", "killed-after")
+                .set("faults", finding.substring(0, finding.indexOf(' ')))
                 .set("patience", "5s");
 
         String failures = assertThrows(AssertionError.class, tests::trials).getMessage();

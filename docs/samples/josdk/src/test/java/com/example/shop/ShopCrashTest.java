@@ -26,10 +26,13 @@ class ShopCrashTest {
                 .setup(Path.of("k8s/crd.yaml"))
                 .install(Path.of("k8s/operator.yaml"))
                 .apply(Path.of("k8s/shop.yaml"))
+                .waitFor("Shop/a status.currency=USD")
                 .check("one account", run -> run.fixture(FakeBilling.class).assertAccounts(1))
                 .apply(Path.of("k8s/shop-in-euros.yaml"))
+                .waitFor("Shop/a status.currency=EUR")
                 .delete(Path.of("k8s/shop.yaml"))
                 .check("no account", run -> run.fixture(FakeBilling.class).assertAccounts(0))
+                .userActions()
                 .trials();
     }
     // endregion

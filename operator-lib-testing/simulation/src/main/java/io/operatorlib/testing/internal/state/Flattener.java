@@ -25,6 +25,8 @@ public final class Flattener {
             "metadata.uid",
             "metadata.generation",
             "metadata.resourceVersion",
+            // the Java Operator SDK recognizes its own write by an ID of its process and the former resource version
+            "metadata.annotations.javaoperatorsdk.io/previous",
             "metadata.creationTimestamp");
 
     private static final Set<String> ROLLOUTS = Set.of(

@@ -17,4 +17,15 @@ class FlattenerTest {
                 .containsKey("metadata.annotations.other")
                 .doesNotContainKey("metadata.annotations.operatorlib.io/recorded-by");
     }
+
+    @Test
+    void theMarkByWhichJosdkRecognizesItsOwnWriteIsHistory() {
+        var map = Json.parse("""
+                {"apiVersion":"v1","kind":"ConfigMap",
+                 "metadata":{"name":"a","annotations":{"javaoperatorsdk.io/previous":"id,34","other":"v"}}}""");
+
+        assertThat(Flattener.real(ObjectId.of(map), map, text -> text))
+                .containsKey("metadata.annotations.other")
+                .doesNotContainKey("metadata.annotations.javaoperatorsdk.io/previous");
+    }
 }

@@ -12,6 +12,8 @@
     <image>registry.example.com/${artifactId}:${version}</image>
     <!-- further options for the manifest or the chart -->
     <options/>
+    <!-- for the tests, which end before the optimizing compiler pays off -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
   </properties>
 
   <dependencyManagement>

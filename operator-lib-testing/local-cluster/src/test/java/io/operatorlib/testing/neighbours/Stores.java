@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
@@ -57,6 +58,7 @@ final class Stores {
                                         .owns(V1ConfigMap.class)
                                         .owns(V1Secret.class)
                                         .owns(V1Pod.class)
+                                        .owns(V1Service.class)
                                         .owns(V1Job.class)
                                         .owns(V1Deployment.class)
                                         .owns(V1PersistentVolumeClaim.class)
@@ -109,5 +111,15 @@ final class Stores {
                 .apply(Rollout.of(seen, server))
                 .apply(Rollout.of(seen, fill))
                 .prune();
+    }
+
+    static Rollout web(Observed<Spec, Status> seen) {
+        return Rollout.of(
+                seen,
+                Resources.deployment(
+                        seen.childMeta("web"),
+                        Map.of("app", "web", "store", seen.meta().name()),
+                        1,
+                        new V1PodTemplateSpec().spec(podSpec(seen.spec().image()))));
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -16,6 +17,7 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Condition;
 import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Resources;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosFailure;
@@ -23,6 +25,8 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.UserAction;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -231,5 +235,46 @@ class UserActionsTest {
                         .userActions(scenario(Stores::withSearch))
                         .missing())
                 .isEmpty();
+    }
+
+    @LargeOnly
+    @Test
+    void aServiceSelectsOnlyThePodsOfItsResource() {
+        assertFound(
+                UserAction.EXPORTED_COPY,
+                "services default/books-web also matches pods default/books-copy",
+                sound -> scenario(seen -> report(seen)
+                        .apply(Stores.web(seen))
+                        .apply(Resources.service(
+                                seen.childMeta("web"),
+                                sound ? Map.of("store", seen.meta().name()) : Map.of("app", "web"),
+                                Map.of("http", 80)))));
+    }
+
+    @LargeOnly
+    @Test
+    void aResourceWithoutPodsIsNotReady() {
+        assertFound(
+                UserAction.PODS_NEVER_START,
+                "has Ready=True, although deployments.apps default/books-web has no ready pod",
+                sound -> scenario(seen -> report(seen)
+                        .apply(Stores.web(seen))
+                        .condition(sound ? Stores.web(seen).readyCondition() : Condition.ready(true, "Applied", ""))));
+    }
+
+    @LargeOnly
+    @Test
+    void aRevertDoesNotWaitForTheBrokenRollout() {
+        assertFound(
+                UserAction.PODS_NEVER_START,
+                "the revert does not reach deployments.apps default/books-web",
+                sound -> scenario(seen -> {
+                    boolean rolledOut = seen.owned(V1Deployment.class).stream()
+                            .allMatch(web -> web.getStatus() != null
+                                    && Objects.equals(web.getStatus().getUpdatedReplicas(), 1));
+                    return report(seen)
+                            .waitUntil(sound || rolledOut, "the last rollout")
+                            .apply(Stores.web(seen));
+                }));
     }
 }

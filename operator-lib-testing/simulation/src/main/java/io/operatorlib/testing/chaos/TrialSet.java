@@ -7,6 +7,7 @@ import io.operatorlib.testing.internal.neighbours.LaggingStandby;
 import io.operatorlib.testing.internal.neighbours.OffAndOn;
 import io.operatorlib.testing.internal.neighbours.OperatorRestart;
 import io.operatorlib.testing.internal.neighbours.OtherController;
+import io.operatorlib.testing.internal.neighbours.PodsNeverStart;
 import io.operatorlib.testing.internal.neighbours.Refusals;
 import io.operatorlib.testing.internal.neighbours.RefusedEdits;
 import io.operatorlib.testing.internal.neighbours.SecondResources;
@@ -91,6 +92,7 @@ record TrialSet(
             case DELETED_CHILD -> new Source(kind, DeletedChildren::trials, "the operator has no children");
             case REFUSED_EDIT ->
                 new Source(kind, RefusedEdits::trials, "no pod runs, or no edit brings a new text into a child");
+            case PODS_NEVER_START -> new Source(kind, PodsNeverStart::trials, "no workload runs pods");
             case EXPORTED_COPY -> new Source(kind, ExportedCopies::trials, NO_RESOURCE);
             case OPERATOR_RESTART -> new Source(kind, OperatorRestart::trials, "the operator has no children");
         };

@@ -17,6 +17,9 @@ public enum UserAction {
     /** Kubernetes refuses the children that have the new value of an edit, and then a pod is lost. */
     REFUSED_EDIT,
 
+    /** The pods of a workload never start: those of a new resource, or those of an edit, which the user then reverts. */
+    PODS_NEVER_START,
+
     /** A resource is exported with its annotations, and applied under another name, in another namespace, or after its deletion. */
     EXPORTED_COPY,
 

@@ -52,6 +52,7 @@ public final class ExportedCopies {
             requireOwnWork(stage, work.get());
         }
         if (!copy.equals(original)) {
+            requireOwnPods(stage, before, work.get());
             stage.delete(List.of(copy), "Background");
             stage.awaitNoProblem(() -> findReplaced(stage, before)
                     .or(stage::findUnmet)
@@ -119,5 +120,27 @@ public final class ExportedCopies {
                 .findFirst()
                 .or(() -> before.findMissingIn(Phase.of(stage)).findFirst())
                 .map(id -> id + " was deleted");
+    }
+
+    /** A Service that belongs to the original must not send its clients to the copy. */
+    private void requireOwnPods(Stage stage, Phase before, Work forCopy) {
+        before.children().forEach((id, child) -> {
+            JsonObject selector = Json.object(child, "spec", "selector");
+            if (id.resource().equals("services")
+                    && !selector.isEmpty()
+                    && stage.history.controller(child).equals(Optional.of(original))) {
+                stage.requireNo(forCopy.find(pod -> pod.isPod()
+                                && pod.namespace().equals(id.namespace())
+                                && stage.history
+                                        .get(pod)
+                                        .filter(object -> selector.keySet().stream()
+                                                .allMatch(key -> Json.equal(
+                                                        selector.get(key), Json.at(object, "metadata", "labels", key))))
+                                        .isPresent())
+                        .map(pod -> "the selector " + selector + " of " + id + " also matches " + pod
+                                + ", which was made for " + copy
+                                + "\nadvice: put the resource's name into the selector"));
+            }
+        });
     }
 }

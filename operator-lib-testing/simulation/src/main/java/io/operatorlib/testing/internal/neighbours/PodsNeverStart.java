@@ -1,0 +1,148 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.internal.Invariants;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * A user declares something with which the pods of a workload never start. A webhook refuses those pods.
+ *
+ * <p><b>Guarantees.</b> A new resource without any pod is not {@code Ready}. The revert of such an edit reaches the workload.
+ */
+public final class PodsNeverStart {
+    private static final String URL = "https://" + Marks.MARK + ".invalid/refuse";
+
+    private static final String CONFIGURATION = """
+            {"webhooks": [{"name": "refuse.%s.test", "clientConfig": {"url": "%s"}, "sideEffects": "None",
+              "admissionReviewVersions": ["v1"], "rules": [
+                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"], "operations": ["CREATE"]}]}]}""".formatted(Marks.MARK, URL);
+
+    private final Stage stage;
+
+    /** The labels of refused pods, which have the hash of their template. */
+    private final Set<JsonObject> broken = new LinkedHashSet<>();
+
+    private boolean reverted;
+
+    private PodsNeverStart(Stage stage) {
+        this.stage = stage;
+    }
+
+    /** One run for the setup, and one for each edit of a spec that changes a pod template. */
+    public static List<Trial> trials(Survey survey) {
+        var trials = new ArrayList<Trial>();
+        Phase start = survey.phases().get(0);
+        if (start.pods().isEmpty() || start.children().keySet().stream().noneMatch(ObjectId::isWorkload)) {
+            return trials;
+        }
+        trials.add(new Trial("the pods of a new resource never start", stage -> new PodsNeverStart(stage).create()));
+        for (int i = 1; i < survey.phases().size(); i++) {
+            Phase before = survey.phases().get(i - 1);
+            Phase after = survey.phases().get(i);
+            for (ObjectId id : before.resources().keySet()) {
+                if (after.resources().containsKey(id)
+                        && !before.spec(id).equals(after.spec(id))
+                        && !findRolled(before, after).isEmpty()) {
+                    trials.add(new Trial(
+                            "new pods never start " + after.describe() + ", and the user reverts the spec of " + id,
+                            stage -> new PodsNeverStart(stage).revert(before, after.lastEdit(), id)));
+                }
+            }
+        }
+        return trials;
+    }
+
+    private static List<ObjectId> findRolled(Phase before, Phase after) {
+        return before.children().keySet().stream()
+                .filter(id -> id.isWorkload()
+                        && after.children().containsKey(id)
+                        && !template(before, id).equals(template(after, id)))
+                .toList();
+    }
+
+    private static JsonObject template(Phase phase, ObjectId workload) {
+        return Json.object(phase.children().getOrDefault(workload, new JsonObject()), "spec", "template");
+    }
+
+    private void create() {
+        refusePods();
+        stage.sim.pass(Stage.STARTUP);
+        stage.history.beginSetup();
+        try {
+            stage.scenario.beginSetup();
+        } catch (SimulationFailure e) {
+            if (!e.invariant().equals(Invariants.CONVERGES)) {
+                throw e;
+            }
+            stage.impossible("the setup waits for pods");
+            return;
+        }
+        stage.awaitRest(Stage.SETTLED);
+        Phase now = Phase.of(stage);
+        now.children().forEach((id, child) -> {
+            if (id.isWorkload() && Json.number(1, child, "spec", "replicas") > 0) {
+                stage.requireNo(stage.history
+                        .controller(child)
+                        .filter(owner ->
+                                "True".equals(stage.history.conditions(owner).get("Ready")))
+                        .map(owner -> owner + " has Ready=True, although " + id
+                                + " has no ready pod\nadvice: take the condition from Rollout.readyCondition"));
+            }
+        });
+    }
+
+    private void revert(Phase before, String edit, ObjectId resource) {
+        stage.playUntil(before);
+        refusePods();
+        stage.scenario.edit(edit);
+        stage.awaitRest(Stage.SETTLED);
+        Phase stuck = Phase.of(stage);
+        reverted = true;
+        JsonObject patch = Json.with(new JsonObject(), "spec", Json.diff(stuck.spec(resource), before.spec(resource)));
+        if (broken.isEmpty() || !stage.api.patch(resource, "", patch)) {
+            stage.impossible("the edit \"" + edit + "\" starts no pod, or the API server refuses its revert");
+            return;
+        }
+        // an operator may decline a downgrade in a condition of its own
+        Supplier<Optional<Phase.Report>> hold = () -> Phase.of(stage)
+                .findNewReports(stuck)
+                .filter(report -> !report.type().matches("Ready|Reconciled"))
+                .findFirst();
+        Supplier<Optional<ObjectId>> kept = () -> findRolled(before, stuck).stream()
+                .filter(id -> template(Phase.of(stage), id).equals(template(stuck, id)))
+                .findFirst();
+        stage.awaitNoProblem(
+                () -> kept.get()
+                        .filter(id -> hold.get().isEmpty())
+                        .map(
+                                id -> "the revert does not reach " + id
+                                        + ", which keeps the template whose pods never start\nadvice: apply a workload before you wait for its pods"));
+        kept.get().flatMap(id -> hold.get()).ifPresent(report -> stage.passByReporting(report.summary()));
+    }
+
+    private void refusePods() {
+        stage.leaveScenario();
+        stage.cluster.server().webhook(URL, this::answer);
+        stage.requireInjected(stage.api.create(
+                new ObjectId("validatingwebhookconfigurations.admissionregistration.k8s.io", "", Marks.MARK),
+                Json.parse(CONFIGURATION)));
+    }
+
+    private String answer(String review) {
+        JsonObject request = Json.object(Json.parse(review), "request");
+        JsonObject labels = Json.object(request, "object", "metadata", "labels");
+        if (!reverted && Survey.keepsPodsRunning("pods", Json.object(request, "object"))) {
+            broken.add(labels);
+        }
+        return """
+                {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+                 "response": {"uid": "%s", "allowed": %s}}""".formatted(Json.text(request, "uid"), !broken.contains(labels));
+    }
+}

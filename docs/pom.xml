@@ -16,6 +16,8 @@
     <!-- of the JOSDK sample: one trial, and not the planted bugs -->
     <sample.trial>killed-after patch configmaps a in step 2</sample.trial>
     <sample.excluded>planted-bugs</sample.excluded>
+    <!-- whether JOSDK is also crash-tested under Quarkus and Spring Boot, which start a JVM for each crash -->
+    <sample.frameworks>false</sample.frameworks>
   </properties>
 
   <dependencies>
@@ -160,6 +162,7 @@
       <properties>
         <sample.trial/>
         <sample.excluded/>
+        <sample.frameworks>true</sample.frameworks>
       </properties>
     </profile>
     <profile>
@@ -191,13 +194,14 @@
               <skipInstallation>${skipITs}</skipInstallation>
               <skipInvocation>${skipITs}</skipInvocation>
               <goals>
-                <goal>package</goal>
+                <goal>verify</goal>
               </goals>
               <!-- these JVMs end before the second JIT compiler pays off -->
               <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</mavenOpts>
               <properties>
                 <argLine>-XX:TieredStopAtLevel=1</argLine>
                 <excludedGroups>${sample.excluded}</excludedGroups>
+                <frameworks>${sample.frameworks}</frameworks>
                 <operatorlib.crashtest.only>${sample.trial}</operatorlib.crashtest.only>
                 <operatorlib.crashtest.attempts>1</operatorlib.crashtest.attempts>
               </properties>

@@ -128,7 +128,8 @@ public final class Operator {
      * Keeps reconciling the other {@link #namespaces} while the API server forbids watching one, for example because it was
      * deleted with its Role. The resources of that namespace wait. Without this, the whole operator waits.
      *
-     * <p>Use it only if no resource depends on objects of another namespace: observations may lack those of a skipped one.
+     * <p>An observation lacks the objects of a skipped namespace. If a resource may depend on such an object, the library
+     * postpones the steps of its plan that prune, remember or release.
      *
      * <pre>{@code
      * operator.namespaces(List.of("shop", "billing")).skipForbiddenNamespaces();

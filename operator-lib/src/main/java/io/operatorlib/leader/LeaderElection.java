@@ -10,7 +10,7 @@ import java.time.Duration;
  * operator.leaderElection(LeaderElection.lease("site-operator").leaseDuration(Duration.ofSeconds(30)))
  * }</pre>
  *
- * <p>The leader renews the Lease every {@code retry}. It stops writing when four fifths of {@code duration} have passed
+ * <p>The leader renews the Lease at least every {@code retry}. It stops writing when four fifths of {@code duration} have passed
  * since the last successful renewal began. Another candidate takes the Lease when all of {@code duration} has passed
  * without a renewal. The time between is the {@link #margin}, for clocks of different speed and for requests on their way.
  *

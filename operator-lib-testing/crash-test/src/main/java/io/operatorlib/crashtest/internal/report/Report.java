@@ -72,8 +72,9 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
         return Stream.concat(
                         Stream.of(summary()),
                         text().lines()
-                                .filter(line ->
-                                        line.startsWith("Warning: ") || line.startsWith("Known, but not seen: ")))
+                                .filter(line -> line.startsWith("Warning: ")
+                                        || line.startsWith("Not checked: the user actions")
+                                        || line.startsWith("Known, but not seen: ")))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 

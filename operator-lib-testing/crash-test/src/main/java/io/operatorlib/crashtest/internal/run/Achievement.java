@@ -5,7 +5,6 @@ import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.state.Snapshot;
 import java.io.IOException;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
  * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread.
  *
  * <p><b>Guarantees.</b> The evidence must hold in every step but deletions. A wait or a check in such a step, or a
- * new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
+ * child with a new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
  * container.
  */
 final class Achievement {
@@ -29,7 +28,12 @@ final class Achievement {
             "rror during event processing|Reconciler error|failed with an exception|at \\S+\\.reconcile\\(|, in reconcile$");
 
     private static final Pattern EXCEPTION = Pattern.compile("^(Caused by: )?[\\w.$]+(Exception|Error)(:|$)");
-    private static final Pattern ERROR_IN_STATUS = Pattern.compile("\\wException|(?i:error(message)?\":\"[^\"])");
+    private static final Pattern DEFECT = Pattern.compile(
+            "NullPointerException|ClassCastException|NoSuchMethodError|NoClassDefFoundError|nil pointer");
+    private static final Pattern UNREACHABLE = Pattern.compile(
+            "(?i)ConnectException|UnknownHost|UnresolvedAddress|connection refused|not connect|no such host|timed out|i/o timeout");
+    private static final Pattern ERROR_IN_STATUS =
+            Pattern.compile("\\wException|(?i::\"error|error(message)?\":\"[^\"])");
 
     /** The time in which a failed reconcile is retried: the Java Operator SDK's fourth pause is 6.75 s. */
     private static final Duration RETRY = Duration.ofSeconds(7);
@@ -64,7 +68,10 @@ final class Achievement {
     void judge(int step) throws IOException, InterruptedException {
         if (!works && step > 0 && !scenario.steps().get(step - 1).deletes()) {
             evidence = findEvidence();
-            works = evidence.isEmpty();
+            // a step may apply only an input, before there is a resource
+            works = evidence.isEmpty()
+                    && (testbed.josdk().allFail().isPresent()
+                            || traffic.accepted().stream().anyMatch(write -> write.step() == step));
         }
         if (step == scenario.steps().size() && !evidence.isEmpty()) {
             throw new CannotTestException("without any fault, the operator achieved nothing: " + evidence
@@ -74,11 +81,11 @@ final class Achievement {
     }
 
     private String findEvidence() throws IOException, InterruptedException {
-        if (reportsStatus()) {
+        if (mayHaveWorked()) {
             return "";
         }
-        if (keepsFailing() && !reportsStatus()) {
-            return "its reconciles keep failing, and no status reports success. "
+        if (keepsFailing() && !mayHaveWorked()) {
+            return "its reconciles keep failing. "
                     + traffic.activity("").refused().stream()
                             .map(request -> "Always refused: " + request + ". ")
                             .collect(Collectors.joining())
@@ -89,6 +96,22 @@ final class Achievement {
         return onlyAddsFinalizers()
                 ? "it added a finalizer, but wrote no other object, and not the status that its CRD declares."
                 : "";
+    }
+
+    /** Whether it has written a child, and then reported a status, or may only have failed to reach a simulated container. */
+    private boolean mayHaveWorked() throws IOException {
+        Set<String> written = traffic.accepted().stream()
+                .filter(write -> write.step() > 0)
+                .map(write -> write.resource().replaceFirst("/.*", ""))
+                .collect(Collectors.toSet());
+        if (written.size() < 2 && traffic.activity("").created().stream().noneMatch(write -> write.step() > 0)) {
+            return false;
+        }
+        boolean hasPods = written.stream().anyMatch(kind -> kind.matches("deployments|statefulsets|daemonsets|pods"));
+        return reportsStatus()
+                || (scenario.faults().stream().noneMatch(FaultKind::isUserAction)
+                        && findLines(DEFECT).isEmpty()
+                        && (hasPods || !findLines(UNREACHABLE).isEmpty()));
     }
 
     private boolean reportsStatus() {
@@ -142,7 +165,7 @@ final class Achievement {
 
     private boolean declaresStatus(JsonObject resource) {
         ObjectId id = ObjectId.of(resource);
-        JsonObject crd = testbed.cluster().client().definition(KindRef.pluralOf(id.kind()) + "." + id.group());
+        JsonObject crd = testbed.cluster().client().definition(scenario.pluralOf(id.kind()) + "." + id.group());
         return Json.objects(crd, "spec", "versions").stream()
                 .anyMatch(version -> !Json.object(
                                 version, "schema", "openAPIV3Schema", "properties", "status", "properties")

@@ -44,6 +44,29 @@ final class ActionChecks {
                 .toList();
     }
 
+    /** A new resource may get the next number from an external system, show it in its status, and pass it to its children. */
+    static List<Difference> withoutNewIds(List<Difference> differences) {
+        List<Difference> ids = differences.stream()
+                .filter(one -> one.field().path().startsWith("status.")
+                        && one.expected()
+                                .replaceAll("\\d+", "0")
+                                .equals(one.actual().replaceAll("\\d+", "0")))
+                .toList();
+        return differences.stream()
+                .filter(one -> ids.stream().noneMatch(id -> followsFrom(one, id)))
+                .toList();
+    }
+
+    private static boolean followsFrom(Difference one, Difference id) {
+        boolean concealed = one.field().object().kind().equals("Secret")
+                && !one.expected().isEmpty()
+                && !one.actual().isEmpty();
+        return concealed
+                || one.expected()
+                        .replace(id.expected().replace("\"", ""), id.actual().replace("\"", ""))
+                        .equals(one.actual());
+    }
+
     private static boolean isHistory(Difference difference) {
         ObjectId object = difference.field().object();
         String path = difference.field().path();

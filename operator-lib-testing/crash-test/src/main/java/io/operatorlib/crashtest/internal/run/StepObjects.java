@@ -5,7 +5,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.crashtest.internal.scenario.Manifest;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.internal.state.Glob;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.state.Snapshot;
@@ -76,7 +75,7 @@ public final class StepObjects {
                         || activity.writes().stream()
                                 .anyMatch(write -> write.name()
                                                 .equals(Json.key(object).name())
-                                        && write.resource().startsWith(KindRef.pluralOf(Json.text(object, "kind")))))
+                                        && write.resource().startsWith(scenario.pluralOf(Json.text(object, "kind")))))
                 .toList();
     }
 
@@ -148,7 +147,7 @@ public final class StepObjects {
                 && manifestOf(object, step).isEmpty()
                 && (hasOwner(object)
                         || activity.created().stream()
-                                .anyMatch(write -> write.resource().equals(KindRef.pluralOf(id.kind()))
+                                .anyMatch(write -> write.resource().equals(scenario.pluralOf(id.kind()))
                                         && Glob.matches(write.name(), id.name())));
     }
 

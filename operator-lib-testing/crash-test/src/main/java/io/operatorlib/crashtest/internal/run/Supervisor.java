@@ -102,7 +102,8 @@ final class Supervisor {
                 && !settling.idleFor(quiet)
                 && !loops.repeated().isEmpty()) {
             throw new CannotTestException("the operator is never idle and keeps repeating \""
-                    + loops.repeated().get(0) + "\". That is a hot loop, or this machine is too busy to tell.");
+                    + loops.repeated().get(0) + "\". That is a hot loop, or this machine is too busy to tell."
+                    + " A write that sets a new time, such as lastTransitionTime, triggers the next reconcile.");
         }
     }
 

@@ -124,18 +124,25 @@ final class UserActions {
             apply(objects.manifestOf(resource, step).orElseGet(() -> StepObjects.export(resource)));
         }
         if (objects.edited().isEmpty()) {
-            return run.await("after the resources were deleted and created again", sameAsAfter(step, any -> true));
+            return run.await(
+                    "after the resources were deleted and created again",
+                    now -> compareNew(now).stream().map(Symptom::of).toList(),
+                    now -> run.unachieved(step));
         }
         // of an edited resource and a new one, the new one is more likely right
         return run.await(
                 "after the edit, compared with a new resource that has the same spec",
-                now -> checks.compare(expected.get(step), start, now).stream()
+                now -> compareNew(now).stream()
                         .map(one -> one.actual().matches("<unrelated>|<changing>")
                                 ? one
                                 : new Difference(
                                         one.field(), /* expected= */ one.actual(), /* actual= */ one.expected()))
                         .map(Symptom::of)
                         .toList());
+    }
+
+    private List<Difference> compareNew(Snapshot now) {
+        return ActionChecks.withoutNewIds(checks.compare(expected.get(step), start, now));
     }
 
     private List<Symptom> revertAndRepeat() throws IOException, InterruptedException, ImpossibleException {
@@ -320,7 +327,7 @@ final class UserActions {
                 id.group(),
                 Json.text(object, "apiVersion").replaceFirst(".*/", ""),
                 id.kind(),
-                KindRef.pluralOf(id.kind()),
+                scenario.pluralOf(id.kind()),
                 !id.namespace().isEmpty());
         traffic.note("the user edits " + id);
         try {

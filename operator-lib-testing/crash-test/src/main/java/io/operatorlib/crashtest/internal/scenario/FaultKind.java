@@ -16,10 +16,12 @@ public enum FaultKind {
     CONFLICT(
             "another client changed the object just before %s",
             "is a conflict dropped, and not retried with the current object?"),
-    SERVER_ERROR("%s failed with status 500", "is the error swallowed, or does the retry skip this write?"),
+    SERVER_ERROR(
+            "%s failed with status 500",
+            "is the error swallowed, does the retry skip this write, or does it come later than the patience?"),
     OUTAGE(
             "%s and its retries failed with status 500 for a few seconds",
-            "is the error swallowed, or do the retries end too early?"),
+            "is the error swallowed, do the retries end too early, or come later than the patience?"),
     STALE_WATCH("the watch event for %s came late", "is the cache expected to show the operator's own write?"),
     STALE_RESTART(
             "the operator restarted after the last step and read the state from before %s",

@@ -1,10 +1,13 @@
 package io.operatorlib.crashtest.internal.scenario;
 
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.internal.state.Ignore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,16 @@ public record Scenario(
      * @param timeout the longest wait for the operator to start or to settle
      */
     public record Waits(Duration quiet, Duration patience, Duration timeout) {}
+
+    /** The plural that the scenario's CRD gives a kind, or else the regular one. */
+    public String pluralOf(String kind) {
+        return Stream.concat(launch.installation().setup().stream(), launch.installation().shipped().stream())
+                .map(manifest -> Json.object(manifest.object(), "spec", "names"))
+                .filter(names -> Json.text(names, "kind").equals(kind))
+                .map(names -> Json.text(names, "plural"))
+                .findFirst()
+                .orElseGet(() -> KindRef.pluralOf(kind));
+    }
 
     public Scenario withSteps(List<Step> others) {
         return new Scenario(

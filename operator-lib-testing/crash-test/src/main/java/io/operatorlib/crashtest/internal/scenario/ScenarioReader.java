@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +84,18 @@ public final class ScenarioReader {
         Path assets = assets();
         Launch launch = launchReader.apply(settings);
         int parallel = assets == null ? PARALLEL : PARALLEL_REAL;
+        List<Step> steps = stepReader.apply(settings);
+        // the status of a kind that the steps apply or delete is the operator's to write
+        Set<String> own = steps.stream()
+                .flatMap(step -> step.manifests().stream())
+                .map(Manifest::kind)
+                .collect(Collectors.toSet());
+        launch.installation().setup().stream()
+                .filter(manifest -> own.contains(manifest.kind()))
+                .forEach(manifest -> manifest.object().remove("status"));
         return new Scenario(
                 launch,
-                stepReader.apply(settings),
+                steps,
                 Containers.read(settings),
                 faults(),
                 settings.number("pairs", 0, 0, MAX_RUNS),

@@ -38,7 +38,7 @@ class FalseGreenIT {
     void anOperatorWhoseReconcilesAllFailDoesNotPass() throws IOException {
         Path scenario = Files.writeString(
                 ExampleRun.copy(folder, "tiny/broken.yaml"),
-                "{command: [python3, tiny.py, broken], setup: [crd.yaml], steps: [apply: gadget-1.yaml]}");
+                "{command: [python3, tiny.py, broken], setup: [crd.yaml], steps: [apply: pod.yaml, apply: gadget-1.yaml]}");
 
         ExampleRun.of(scenario, List.of()).ends(2, "achieved nothing", "no client");
     }

@@ -66,6 +66,18 @@ class ActionChecksTest {
     }
 
     @Test
+    void aNewResourceMayGetTheNextId() {
+        var then = Snapshot.of(List.of(
+                object("Gadget", "u", "status: {id: 1}"), object("ConfigMap", "v", "data: {user: u1, size: 3}")));
+        var now = Snapshot.of(List.of(
+                object("Gadget", "u", "status: {id: 2}"), object("ConfigMap", "v", "data: {user: u2, size: 4}")));
+
+        assertThat(ActionChecks.withoutNewIds(checks.compare(new Expectation(List.of(then), List.of()), then, now)))
+                .map(one -> one.field().path())
+                .containsExactly("data.size");
+    }
+
+    @Test
     void aPasswordMayChangeOnlyIfTheEditChangesIt() {
         var old = List.of(object("Secret", "u", "data: {password: a}"));
         var changed = List.of(object("Secret", "u", "data: {password: b}"));

@@ -28,6 +28,7 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,9 @@ final class Stores {
                                         .owns(V1Job.class)
                                         .owns(V1Deployment.class)
                                         .owns(V1PersistentVolumeClaim.class)
+                                        .looksUp(
+                                                V1ConfigMap.class,
+                                                seen -> Set.of(seen.meta().name() + "-settings"))
                                         .handles(Register.class, (action, seen, context) -> {})
                                         .reconcile(atEachStart.get()))
                                 .start(ports.environment()))

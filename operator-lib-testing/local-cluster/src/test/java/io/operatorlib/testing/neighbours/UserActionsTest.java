@@ -8,9 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1ConfigMapEnvSource;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1EnvFromSource;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
@@ -96,6 +100,56 @@ class UserActionsTest {
                                             sound || on ? "search" : "removal",
                                             String.valueOf(on),
                                             new Stores.Register(on));
+                }));
+    }
+
+    @LargeOnly
+    @Test
+    void aUserMayBringTheObjectOfAPartThatIsOff() {
+        assertFound(
+                UserAction.OFF_AND_ON,
+                "deleted configmaps default/books-settings",
+                sound -> scenario(seen -> seen.spec().banner() != null
+                        ? report(seen).apply(settings(seen, "x"))
+                        : (sound ? seen.owned(V1ConfigMap.class) : seen.lookedUp(V1ConfigMap.class))
+                                .stream().findFirst().map(report(seen)::delete).orElse(report(seen))));
+    }
+
+    @LargeOnly
+    @Test
+    void podsMustGetTheirChangedVariables() {
+        assertFound(
+                UserAction.CHANGED_VARIABLE,
+                "old variables of configmaps default/books-settings",
+                sound -> scenario(seen -> {
+                    var settings = settings(seen, seen.spec().image());
+                    var template = new V1PodTemplateSpec()
+                            .spec(Stores.podSpec("db:1"))
+                            .metadata(new V1ObjectMeta()
+                                    .putAnnotationsItem("hash", sound ? Resources.contentHash(settings) : "none"));
+                    template.getSpec()
+                            .getContainers()
+                            .get(0)
+                            .addEnvFromItem(new V1EnvFromSource()
+                                    .configMapRef(new V1ConfigMapEnvSource().name("books-settings")));
+                    return report(seen)
+                            .apply(settings)
+                            .apply(Resources.deployment(seen.childMeta("web"), Map.of("app", "web"), 1, template));
+                }));
+    }
+
+    @LargeOnly
+    @Test
+    void aCopyNeedsChildrenWithOtherNames() {
+        assertFound(
+                UserAction.EXPORTED_COPY,
+                "collides with its original in configmaps default/settings",
+                sound -> scenario(seen -> {
+                    var settings = settings(seen, seen.meta().name());
+                    if (!sound) {
+                        settings.getMetadata().setName("settings");
+                    }
+                    return report(seen).apply(settings);
                 }));
     }
 
@@ -234,7 +288,7 @@ class UserActionsTest {
                         .into(folder)
                         .userActions(scenario(Stores::withSearch))
                         .missing())
-                .isEmpty();
+                .containsExactly("CHANGED_VARIABLE: no edit changes settings while pods run");
     }
 
     @LargeOnly

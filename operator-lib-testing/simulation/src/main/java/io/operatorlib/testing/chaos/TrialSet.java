@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.testing.internal.neighbours.ChangedVariables;
 import io.operatorlib.testing.internal.neighbours.DeletedChildren;
 import io.operatorlib.testing.internal.neighbours.Deletions;
 import io.operatorlib.testing.internal.neighbours.ExportedCopies;
@@ -89,6 +90,8 @@ record TrialSet(
             case OFF_AND_ON ->
                 new Source(
                         kind, OffAndOn::trials, "the spec has nothing optional, and no edit adds or removes a child");
+            case CHANGED_VARIABLE ->
+                new Source(kind, ChangedVariables::trials, "no edit changes settings while pods run");
             case DELETED_CHILD -> new Source(kind, DeletedChildren::trials, "the operator has no children");
             case REFUSED_EDIT ->
                 new Source(kind, RefusedEdits::trials, "no pod runs, or no edit brings a new text into a child");

@@ -11,6 +11,9 @@ public enum UserAction {
     /** A part of the spec is turned off and on again: by a boolean, an optional field, an item, or an edit and its revert. */
     OFF_AND_ON,
 
+    /** An edit changes a ConfigMap or a Secret from which running pods have their environment variables. */
+    CHANGED_VARIABLE,
+
     /** Each object that the operator has made is deleted, one in each run. Claims, volumes and namespaces are spared. */
     DELETED_CHILD,
 

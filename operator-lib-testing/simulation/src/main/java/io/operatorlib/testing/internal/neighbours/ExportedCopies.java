@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,7 @@ public final class ExportedCopies {
         }
         if (!copy.equals(original)) {
             requireOwnPods(stage, before, work.get());
+            requireOwnNames(stage, before);
             stage.delete(List.of(copy), "Background");
             stage.awaitNoProblem(() -> findReplaced(stage, before)
                     .or(stage::findUnmet)
@@ -120,6 +122,23 @@ public final class ExportedCopies {
                 .findFirst()
                 .or(() -> before.findMissingIn(Phase.of(stage)).findFirst())
                 .map(id -> id + " was deleted");
+    }
+
+    /** A child whose name the user cannot choose must not keep a second resource from working. */
+    private void requireOwnNames(Stage stage, Phase before) {
+        String spec = before.spec(original).toString();
+        Phase.of(stage)
+                .findNewReports(before)
+                .filter(report -> report.resource().equals(copy) && report.isCollision())
+                .forEach(report -> stage.requireNo(before.children().keySet().stream()
+                        .filter(id -> id.namespace().equals(copy.namespace())
+                                || !id.namespace().equals(original.namespace()))
+                        .filter(id -> report.message().contains(id.name()))
+                        .max(Comparator.comparing(id -> id.name().length()))
+                        .filter(id -> !spec.contains('"' + id.name() + '"'))
+                        .map(id -> "the copy " + copy + " collides with its original in " + id
+                                + "\nadvice: put the resource's name into the name of a child, and outside the"
+                                + " resource's namespace also that namespace")));
     }
 
     /** A Service that belongs to the original must not send its clients to the copy. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -45,8 +46,8 @@ public final class OffAndOn {
                 if ((removes || after.findMissingIn(before).findAny().isPresent())
                         && before.resources().keySet().equals(after.resources().keySet())
                         && !before.spec(id).equals(after.spec(id))) {
-                    var change =
-                            new SpecSwitch("the edit \"" + after.lastEdit() + "\" is made", after.spec(id), removes);
+                    var change = new SpecSwitch(
+                            "the edit \"" + after.lastEdit() + "\" is made", after.spec(id), removes, false);
                     trials.add(new Trial(
                             "in " + id + ", " + change.description() + ", reverted and repeated",
                             stage -> new OffAndOn(stage, id).play(before, change)));
@@ -69,7 +70,9 @@ public final class OffAndOn {
                 stage.scenario.inAnotherRun(other -> new OffAndOn(other, resource).startFresh(start, change));
         if (fresh.isEmpty()) {
             stage.notChecked("what a part leaves behind, because the scenario has no fresh start");
-        } else if (change.turnsOff()) {
+        } else if (change.flips() && fresh.get().children().isEmpty()) {
+            stage.notChecked("what stays when " + change.description() + ", because that may pause the operator");
+        } else if (change.turnsOff() || change.flips()) {
             stage.awaitNoProblem(() -> findLeftover(first, fresh.get())
                     .map(id -> id + " is left behind after " + change.description()
                             + "; a new resource with that spec has none"));
@@ -87,11 +90,35 @@ public final class OffAndOn {
         Work ofChange = changed.work().since(first.work());
         Work ofRevert = reverted.work().since(changed.work());
         fresh.ifPresent(other -> requireRepeated(first.work().beyond(other.work()), ofChange, ofRevert));
-        // a spec that did not work has no state to return to
-        if (changed.findChangedCondition(first, stage.scenario).isEmpty()
-                && returnTo(changed, "when " + change.description() + " for the second time", Optional::empty)
-                && !change.turnsOff()) {
-            requireRepeated(ofChange, ofRevert, Work.of(stage).since(reverted.work()));
+        if (changed.findChangedCondition(first, stage.scenario).isPresent()) {
+            // a spec that did not work has no state to return to
+            changed.findNewReports(first).findFirst().ifPresent(report -> stage.passByReporting(report.summary()));
+        } else if (returnTo(changed, "when " + change.description() + " for the second time", Optional::empty)) {
+            if (!change.turnsOff()) {
+                requireRepeated(ofChange, ofRevert, Work.of(stage).since(reverted.work()));
+            }
+            requireOwnObjectsSpared(first, changed);
+        }
+    }
+
+    /** Users turn a part off in order to bring their own, such as an Ingress, and give it the same name. */
+    private void requireOwnObjectsSpared(Phase on, Phase off) {
+        var own = new TreeMap<String, ObjectId>();
+        for (ObjectId id :
+                on.findMissingIn(off).filter(child -> !child.isStorage()).toList()) {
+            JsonObject content = Objects.requireNonNull(on.children().get(id)).deepCopy();
+            content.add("metadata", new JsonObject());
+            if (stage.api.create(id, content)) {
+                own.put(Json.uid(stage.history.get(id).orElseThrow()), id);
+            }
+        }
+        if (!own.isEmpty()) {
+            stage.sim.crash(); // so that the operator reconciles
+            stage.awaitRest(Stage.SETTLED);
+            own.forEach((uid, id) -> stage.require(
+                    stage.history.find(uid).isPresent(),
+                    () -> "the operator deleted " + id + ", which the user created in the place of a part that is off"
+                            + "\nadvice: delete only what the resource owns, as Plan.prune does"));
         }
     }
 

@@ -43,6 +43,11 @@ public record Phase(
             return reason.equals("SecretLost") || reason.equals("SecretProtected");
         }
 
+        /** Whether the library has refused to write an object that is another resource's. */
+        boolean isCollision() {
+            return reason.equals("AlreadyExists") || reason.equals("FieldConflict");
+        }
+
         String summary() {
             return type + "=" + status + ": " + reason;
         }

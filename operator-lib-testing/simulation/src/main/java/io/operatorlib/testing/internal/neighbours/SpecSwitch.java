@@ -14,8 +14,9 @@ import java.util.TreeSet;
  *
  * @param spec the whole spec after the change
  * @param turnsOff false if a boolean becomes true
+ * @param flips whether the field is a boolean, of which either value can turn a part off or pause the operator
  */
-record SpecSwitch(String description, JsonObject spec, boolean turnsOff) {
+record SpecSwitch(String description, JsonObject spec, boolean turnsOff, boolean flips) {
     /** Flips each boolean, removes each optional field that has no default, and shortens each list and map. */
     static List<SpecSwitch> findAll(JsonObject schema, JsonObject spec) {
         return findIn("spec", schema, spec);
@@ -33,7 +34,7 @@ record SpecSwitch(String description, JsonObject spec, boolean turnsOff) {
                 // an embedded type of Kubernetes has dozens of booleans that the example does not use
                 if (value != null || path.equals("spec")) {
                     found.add(new SpecSwitch(
-                            field + " is set to " + !on, replace(object, name, new JsonPrimitive(!on)), on));
+                            field + " is set to " + !on, replace(object, name, new JsonPrimitive(!on)), on, true));
                 }
             } else if (value != null && optional) {
                 found.add(remove(path, object, name));
@@ -42,11 +43,11 @@ record SpecSwitch(String description, JsonObject spec, boolean turnsOff) {
                 JsonArray shorter = list.deepCopy();
                 shorter.remove(list.size() - 1);
                 found.add(new SpecSwitch(
-                        "the last item of " + field + " is removed", replace(object, name, shorter), true));
+                        "the last item of " + field + " is removed", replace(object, name, shorter), true, false));
             } else if (value instanceof JsonObject part) {
                 findIn(field, property.getAsJsonObject(), part)
-                        .forEach(inner -> found.add(
-                                new SpecSwitch(inner.description, replace(object, name, inner.spec), inner.turnsOff)));
+                        .forEach(inner -> found.add(new SpecSwitch(
+                                inner.description, replace(object, name, inner.spec), inner.turnsOff, inner.flips)));
             }
         });
         if (schema.has("additionalProperties") && !object.isEmpty()) {
@@ -58,7 +59,7 @@ record SpecSwitch(String description, JsonObject spec, boolean turnsOff) {
     private static SpecSwitch remove(String path, JsonObject object, String name) {
         JsonObject copy = object.deepCopy();
         copy.remove(name);
-        return new SpecSwitch(path + "." + name + " is removed", copy, true);
+        return new SpecSwitch(path + "." + name + " is removed", copy, true, false);
     }
 
     private static JsonObject replace(JsonObject object, String name, JsonElement value) {

@@ -160,7 +160,11 @@ public final class UpgradeComparison {
                             "metadata.name",
                             "it is gone"
                                     + successor
-                                            .map(now -> ", and " + title(now) + " is new")
+                                            .map(now -> ", and " + title(now) + " is new"
+                                                    + (Json.list(now, "spec", "volumeClaimTemplates")
+                                                                    .isEmpty()
+                                                            ? ""
+                                                            : ": its pods get other claims, without the data"))
                                             .orElse("")));
         } else if (isWorkload(before)) {
             checkReplacement(before, successor.get());

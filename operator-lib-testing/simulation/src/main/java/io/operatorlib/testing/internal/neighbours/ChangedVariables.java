@@ -1,0 +1,87 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A user edits a setting that pods get as an environment variable. A container reads its variables only at its start, so the
+ * pod must be replaced. Mounted files are not judged, because an application may reload them.
+ */
+public final class ChangedVariables {
+    private ChangedVariables() {}
+
+    /** A ConfigMap or a Secret, with its data before and after an edit. */
+    private record Source(ObjectId id, JsonObject before, JsonObject after) {
+        boolean changesVariableOf(JsonObject container) {
+            String kind = id.isSecret() ? "secret" : "configMap";
+            return Json.objects(container, "envFrom").stream()
+                            .anyMatch(
+                                    all -> Json.text(all, kind + "Ref", "name").equals(id.name()))
+                    || Json.objects(container, "env").stream()
+                            .map(variable -> Json.object(variable, "valueFrom", kind + "KeyRef"))
+                            .filter(reference -> Json.text(reference, "name").equals(id.name()))
+                            .map(reference -> Json.text(reference, "key"))
+                            .anyMatch(key -> !Objects.equals(before.get(key), after.get(key)));
+        }
+    }
+
+    /** One run for each edit that changes a ConfigMap or a Secret while pods run. */
+    public static List<Trial> trials(Survey survey) {
+        var trials = new ArrayList<Trial>();
+        for (int i = 1; i < survey.phases().size(); i++) {
+            Phase before = survey.phases().get(i - 1);
+            Phase after = survey.phases().get(i);
+            if (!before.pods().isEmpty() && !findChanged(before, after).isEmpty()) {
+                trials.add(new Trial(
+                        "the edit \"" + after.lastEdit() + "\" changes settings while pods run",
+                        stage -> play(stage, before, after.lastEdit())));
+            }
+        }
+        return trials;
+    }
+
+    private static List<Source> findChanged(Phase before, Phase after) {
+        return before.children().entrySet().stream()
+                .filter(child ->
+                        child.getKey().isSecret() || child.getKey().resource().equals("configmaps"))
+                .map(child -> new Source(
+                        child.getKey(),
+                        Json.object(child.getValue(), "data"),
+                        Json.object(after.children().getOrDefault(child.getKey(), child.getValue()), "data")))
+                .filter(source -> !source.before.equals(source.after))
+                .toList();
+    }
+
+    private static void play(Stage stage, Phase start, String edit) {
+        stage.playUntil(start);
+        Phase before = Phase.of(stage);
+        List<JsonObject> pods = before.pods().stream()
+                .map(id -> stage.history.get(id).orElseThrow())
+                .toList();
+        stage.scenario.edit(edit);
+        stage.scenario.converge();
+        stage.awaitNoProblem(() -> {
+            Phase now = Phase.of(stage);
+            Optional<String> outdated = findChanged(before, now).stream()
+                    .flatMap(source -> pods.stream().flatMap(pod -> describeOutdated(stage, pod, source).stream()))
+                    .findFirst();
+            Optional<Phase.Report> report =
+                    outdated.flatMap(any -> now.findNewReports(before).findFirst());
+            report.ifPresent(pending -> stage.passByReporting(pending.summary()));
+            return outdated.filter(any -> report.isEmpty());
+        });
+    }
+
+    private static Optional<String> describeOutdated(Stage stage, JsonObject pod, Source source) {
+        return stage.history
+                .find(Json.uid(pod))
+                .filter(id -> id.namespace().equals(source.id.namespace())
+                        && Json.objects(pod, "spec", "containers").stream().anyMatch(source::changesVariableOf))
+                .map(id -> id + " keeps running with the old variables of " + source.id
+                        + "\nadvice: put Resources.contentHash of that object into an annotation of the pod template");
+    }
+}

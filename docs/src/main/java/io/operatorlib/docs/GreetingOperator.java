@@ -24,7 +24,7 @@ public final class GreetingOperator {
     static Plan<GreetingStatus> reconcile(Observed<GreetingSpec, GreetingStatus> seen) {
         var page = new V1ConfigMap()
                 .metadata(seen.childMeta("page"))
-                .data(Map.of("index.html", seen.spec().text()));
+                .data(Map.of("index.txt", seen.spec().text()));
         var pages = seen.owned(V1ConfigMap.class).size();
         return Plan.of(new GreetingStatus(pages))
                 .apply(page)

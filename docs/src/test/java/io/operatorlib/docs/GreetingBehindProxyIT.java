@@ -97,7 +97,7 @@ class GreetingBehindProxyIT {
     }
 
     private Optional<String> page() {
-        return field(PAGE, "data", "index.html");
+        return field(PAGE, "data", "index.txt");
     }
 
     private Optional<String> status() {

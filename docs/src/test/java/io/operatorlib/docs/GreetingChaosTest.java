@@ -124,7 +124,7 @@ class GreetingChaosTest {
                 cluster.get(GREETING, "hello").map(hello -> hello.spec().text());
         Optional<String> shown = cluster.get(V1ConfigMap.class, "hello-page")
                 .map(V1ConfigMap::getData)
-                .map(data -> data.get("index.html"));
+                .map(data -> data.get("index.txt"));
         return desired.isPresent() && desired.equals(shown);
     }
 }

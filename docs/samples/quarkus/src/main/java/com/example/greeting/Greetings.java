@@ -20,7 +20,7 @@ class Greetings {
         var kind = Kind.of("demo.operatorlib.io", "v1", "Greeting", Spec.class, Status.class);
         var controller = Controller.of(kind).owns(V1ConfigMap.class).reconcile(seen -> {
             String text = seen.spec().text();
-            var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", text));
+            var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.txt", text));
             return Plan.of(new Status(text.length())).apply(page);
         });
         return Operator.named("greeting-operator")

@@ -234,13 +234,14 @@ public final class InjectionRuns {
             failure = failure == null ? e.getMessage() : failure;
         }
         if (logged) {
-            writeEvents(name + "/" + seed + "/" + point.map(Object::toString).orElse(NO_FAULT), events);
+            Path file = writeEvents(
+                    name + "/" + seed + "/" + point.map(Object::toString).orElse(NO_FAULT), events);
+            failure = failure == null ? null : failure + "\n  all events: " + file;
         }
         return Optional.ofNullable(failure);
     }
 
-    @SuppressWarnings("SystemOut") // a replay that passes has no failure that could name the file
-    private static void writeEvents(String run, List<String> events) {
+    private static Path writeEvents(String run, List<String> events) {
         Path folder = Path.of("target", "chaos").toAbsolutePath();
         Path file = folder.resolve(run.replaceAll("\\W+", "-") + ".log");
         try {
@@ -249,7 +250,7 @@ public final class InjectionRuns {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the events of the replay", e);
         }
-        System.out.println("the " + events.size() + " events of " + run + " are in " + file);
+        return file;
     }
 
     private String report(Sim sim, Optional<InjectionPoint> point, Throwable e) {

@@ -318,6 +318,22 @@ class UserActionsTest {
 
     @LargeOnly
     @Test
+    void aRevertDoesNotWaitForPendingPods() {
+        assertFound(
+                UserAction.PODS_NEVER_START,
+                "the revert does not reach deployments.apps default/books-web",
+                sound -> scenario(seen -> {
+                    boolean ready = seen.owned(V1Deployment.class).stream()
+                            .allMatch(web -> web.getStatus() != null
+                                    && Objects.equals(
+                                            web.getStatus().getReadyReplicas(),
+                                            web.getStatus().getReplicas()));
+                    return report(seen).waitUntil(sound || ready, "ready pods").apply(Stores.web(seen));
+                }));
+    }
+
+    @LargeOnly
+    @Test
     void aRevertDoesNotWaitForTheBrokenRollout() {
         assertFound(
                 UserAction.PODS_NEVER_START,

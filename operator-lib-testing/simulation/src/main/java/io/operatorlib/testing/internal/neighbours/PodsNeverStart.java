@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A user declares something with which the pods of a workload never start. A webhook refuses those pods.
+ * A user declares something with which the pods of a workload never start, such as a mistyped image. A webhook
+ * refuses those pods, or refuses each of their statuses so that they stay pending.
  *
- * <p><b>Guarantees.</b> A new resource without any pod is not {@code Ready}. The revert of such an edit reaches the workload.
+ * <p><b>Guarantees.</b> A new resource without a ready pod is not {@code Ready}. The revert of such an edit reaches the workload.
  */
 public final class PodsNeverStart {
     private static final String URL = "https://" + Marks.MARK + ".invalid/refuse";
@@ -22,27 +23,34 @@ public final class PodsNeverStart {
     private static final String CONFIGURATION = """
             {"webhooks": [{"name": "refuse.%s.test", "clientConfig": {"url": "%s"}, "sideEffects": "None",
               "admissionReviewVersions": ["v1"], "rules": [
-                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"], "operations": ["CREATE"]}]}]}""".formatted(Marks.MARK, URL);
+                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"], "operations": ["CREATE"]},
+                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods/status"], "operations": ["UPDATE"]}]}]}""".formatted(Marks.MARK, URL);
 
     private final Stage stage;
 
-    /** The labels of refused pods, which have the hash of their template. */
+    /** Whether broken pods are created and stay pending, instead of being refused. */
+    private final boolean pending;
+
+    /** The labels of the broken pods, which have the hash of their template. */
     private final Set<JsonObject> broken = new LinkedHashSet<>();
 
     private boolean reverted;
 
-    private PodsNeverStart(Stage stage) {
+    private PodsNeverStart(Stage stage, boolean pending) {
         this.stage = stage;
+        this.pending = pending;
     }
 
-    /** One run for the setup, and one for each edit of a spec that changes a pod template. */
+    /** One run for the setup, and two for each edit of a spec that changes a pod template. */
     public static List<Trial> trials(Survey survey) {
         var trials = new ArrayList<Trial>();
         Phase start = survey.phases().get(0);
         if (start.pods().isEmpty() || start.children().keySet().stream().noneMatch(ObjectId::isWorkload)) {
             return trials;
         }
-        trials.add(new Trial("the pods of a new resource never start", stage -> new PodsNeverStart(stage).create()));
+        trials.add(new Trial(
+                "the pods of a new resource never start",
+                stage -> new PodsNeverStart(stage, /* pending= */ true).create()));
         for (int i = 1; i < survey.phases().size(); i++) {
             Phase before = survey.phases().get(i - 1);
             Phase after = survey.phases().get(i);
@@ -50,9 +58,12 @@ public final class PodsNeverStart {
                 if (after.resources().containsKey(id)
                         && !before.spec(id).equals(after.spec(id))
                         && !findRolled(before, after).isEmpty()) {
-                    trials.add(new Trial(
-                            "new pods never start " + after.describe() + ", and the user reverts the spec of " + id,
-                            stage -> new PodsNeverStart(stage).revert(before, after.lastEdit(), id)));
+                    for (boolean pending : List.of(true, false)) {
+                        trials.add(new Trial(
+                                "new pods " + (pending ? "stay pending " : "are refused ") + after.describe()
+                                        + ", and the user reverts the spec of " + id,
+                                stage -> new PodsNeverStart(stage, pending).revert(before, after.lastEdit(), id)));
+                    }
                 }
             }
         }
@@ -72,7 +83,7 @@ public final class PodsNeverStart {
     }
 
     private void create() {
-        refusePods();
+        breakPods();
         stage.sim.pass(Stage.STARTUP);
         stage.history.beginSetup();
         try {
@@ -100,7 +111,7 @@ public final class PodsNeverStart {
 
     private void revert(Phase before, String edit, ObjectId resource) {
         stage.playUntil(before);
-        refusePods();
+        breakPods();
         stage.scenario.edit(edit);
         stage.awaitRest(Stage.SETTLED);
         Phase stuck = Phase.of(stage);
@@ -127,7 +138,7 @@ public final class PodsNeverStart {
         kept.get().flatMap(id -> hold.get()).ifPresent(report -> stage.passByReporting(report.summary()));
     }
 
-    private void refusePods() {
+    private void breakPods() {
         stage.leaveScenario();
         stage.cluster.server().webhook(URL, this::answer);
         stage.requireInjected(stage.api.create(
@@ -138,11 +149,12 @@ public final class PodsNeverStart {
     private String answer(String review) {
         JsonObject request = Json.object(Json.parse(review), "request");
         JsonObject labels = Json.object(request, "object", "metadata", "labels");
-        if (!reverted && Survey.keepsPodsRunning("pods", Json.object(request, "object"))) {
+        boolean created = Json.text(request, "operation").equals("CREATE");
+        if (created && !reverted && Survey.keepsPodsRunning("pods", Json.object(request, "object"))) {
             broken.add(labels);
         }
         return """
                 {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
-                 "response": {"uid": "%s", "allowed": %s}}""".formatted(Json.text(request, "uid"), !broken.contains(labels));
+                 "response": {"uid": "%s", "allowed": %s}}""".formatted(Json.text(request, "uid"), (created && pending) || !broken.contains(labels));
     }
 }

@@ -289,7 +289,8 @@ class CrashTestsIT {
     @Test
     void aSignalEndsTheRunsAndDeletesTheirFiles() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        try (var jvm = Command.java(Endless.class, "-Djava.io.tmpdir=" + temporary)
+        try (var jvm = Command.java(
+                        Endless.class, "-Djava.io.tmpdir=" + temporary, "-Doperatorlib.crashtest.verbose=true")
                 .in(folder)
                 .start()) {
             jvm.awaitLine("started");

@@ -616,7 +616,6 @@
                   <operatorlib.integrity.all>true</operatorlib.integrity.all>
                   <!-- the gate upgrades with Helm 4 -->
                   <operatorlib.upgrade.helm3>true</operatorlib.upgrade.helm3>
-                  <operatorlib.escalation.command>true</operatorlib.escalation.command>
                   <operatorlib.recoveries>50</operatorlib.recoveries>
                   <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
                   <operatorlib.postgres.episodes>50</operatorlib.postgres.episodes>
@@ -649,7 +648,6 @@
                   <operatorlib.chaos.seeds.etcd-upgraded>10000</operatorlib.chaos.seeds.etcd-upgraded>
                   <operatorlib.chaos.seeds.etcd-restored>10000</operatorlib.chaos.seeds.etcd-restored>
                   <operatorlib.chaos.seeds.postgres>100</operatorlib.chaos.seeds.postgres>
-                  <operatorlib.postgres.whole>true</operatorlib.postgres.whole>
                   <operatorlib.blind.whole>true</operatorlib.blind.whole>
                   <operatorlib.conversion.objects>10000</operatorlib.conversion.objects>
                   <operatorlib.conversion.list>5000</operatorlib.conversion.list>

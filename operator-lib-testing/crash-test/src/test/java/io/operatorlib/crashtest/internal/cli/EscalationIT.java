@@ -6,12 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Prerequisites;
 
 /** The command on an operator that binds the role {@code edit} without holding it. */
-@EnabledIfSystemProperty(named = "operatorlib.escalation.command", matches = "true", disabledReason = "a nightly test")
 class EscalationIT {
     @Test
     void theMissingBindIsNamed(@TempDir Path folder) throws IOException {

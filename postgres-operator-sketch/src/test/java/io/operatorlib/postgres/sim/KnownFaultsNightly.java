@@ -8,14 +8,10 @@ import io.operatorlib.testing.chaos.UserAction;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import testsupport.LargeOnly;
 
 /** Faults that this example has, as the ready-made user actions find them. When a fault is repaired, expect its run to pass. */
-@LargeOnly
-@EnabledIfSystemProperty(named = "operatorlib.postgres.whole", matches = "true", disabledReason = "a nightly test")
-class KnownFaultsTest {
+class KnownFaultsNightly {
     @TempDir
     Path folder;
 

@@ -38,7 +38,7 @@ class GreetingOnLocalClusterIT {
 
     static void createGreeting(LocalCluster cluster, String version, String spec) {
         String api = "demo.operatorlib.io/" + version;
-        String yaml = "{apiVersion: %s, kind: Greeting, metadata: {name: hello}, spec: %s}".formatted(api, spec);
+        String yaml = "apiVersion: %s\nkind: Greeting\nmetadata: {name: hello}\nspec: %s".formatted(api, spec);
         var apply = ApiRequest.of(Method.PATCH, "/apis/" + api + "/namespaces/default/greetings/hello")
                 .with("fieldManager", "test")
                 .withBody("application/apply-patch+yaml", yaml);

@@ -29,7 +29,7 @@ class GreetingOnLocalClusterIT {
     void aGreetingGetsItsPage(LocalCluster cluster) throws Exception {
         var running = GreetingOperator.operator().start(OperatorEnvironment.of(cluster.admin()));
         try {
-            createGreeting(cluster, "v1", "{text: Hello}");
+            createGreeting(cluster, "v1", "{\"text\": \"Hello\"}");
             awaitPage(cluster, "Hello");
         } finally {
             running.stop(Duration.ofSeconds(10));
@@ -38,10 +38,11 @@ class GreetingOnLocalClusterIT {
 
     static void createGreeting(LocalCluster cluster, String version, String spec) {
         String api = "demo.operatorlib.io/" + version;
-        String yaml = "apiVersion: %s\nkind: Greeting\nmetadata: {name: hello}\nspec: %s".formatted(api, spec);
+        String json = """
+                {"apiVersion": "%s", "kind": "Greeting", "metadata": {"name": "hello"}, "spec": %s}""".formatted(api, spec);
         var apply = ApiRequest.of(Method.PATCH, "/apis/" + api + "/namespaces/default/greetings/hello")
                 .with("fieldManager", "test")
-                .withBody("application/apply-patch+yaml", yaml);
+                .withBody("application/apply-patch+yaml", json);
         // refused until the operator has installed its CRD
         await(() -> assertThat(cluster.admin().send(apply).text()).contains("creationTimestamp"));
     }
@@ -71,7 +72,7 @@ class GreetingOnLocalClusterIT {
                 .withoutHttpServer()
                 .serve(OperatorEnvironment.of(cluster.admin()));
         try {
-            createGreeting(cluster, "v1alpha1", "{message: Hello}");
+            createGreeting(cluster, "v1alpha1", "{\"message\": \"Hello\"}");
             awaitPage(cluster, "Hello");
         } finally {
             running.stop(Duration.ofSeconds(10));

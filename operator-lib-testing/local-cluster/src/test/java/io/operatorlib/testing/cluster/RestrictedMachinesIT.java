@@ -138,21 +138,26 @@ class RestrictedMachinesIT {
         }
     }
 
-    /** Prints the host name of a pod whose name is too long for one. */
+    /** Prints the user of a container and of its probe, and the host name of a pod whose name is too long for one. */
     static final class PrintsHostname {
         public static void main(String[] arguments) {
             String name = "a".repeat(62) + "-too-long";
             try (var trial = new ClusterTrial(Path.of("my cluster"))) {
                 trial.create(V1Pod.class, """
                         {metadata: {name: %s}, spec: {restartPolicy: Never,
-                          containers: [{name: main, image: shell, command: [sh, '-c', 'uname -n; echo end']}]}}""".formatted(name));
+                          securityContext: {runAsUser: 999, runAsGroup: 998},
+                          containers: [{name: main, image: shell,
+                            readinessProbe: {periodSeconds: 1, exec: {command: [sh, '-c', 'id -u > /tmp/probe']}},
+                            command: [sh, '-c',
+                              'until [ -s /tmp/probe ]; do sleep 0.1; done; id -u; id -g; cat /tmp/probe; uname -n; echo end']}]}}
+                        """.formatted(name));
                 System.out.print(trial.awaitLog(name, "end\n"));
             }
         }
     }
 
     @Test
-    void aPodOfAnOrdinaryUserHasItsOwnHostname() throws Exception {
+    void aPodOfAnOrdinaryUserHasItsOwnUserAndHostname() throws Exception {
         var user = new OrdinaryUser(folder);
         var entries = new ArrayList<String>();
         for (String name : System.getProperty("java.class.path").split(":")) {
@@ -162,7 +167,7 @@ class RestrictedMachinesIT {
         }
         String command = JAVA + "-cp '" + String.join(":", entries) + "' '" + PrintsHostname.class.getName() + "'";
 
-        assertThat(run(user.handOver(), command)).endsWith("a".repeat(62) + "\nend\n[0]");
+        assertThat(run(user.handOver(), command)).endsWith("999\n998\n999\n" + "a".repeat(62) + "\nend\n[0]");
     }
 
     private void addProgram(String name, String script) throws IOException {

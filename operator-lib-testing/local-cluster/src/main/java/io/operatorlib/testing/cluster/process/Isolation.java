@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  *
  * <p>The process that is started, and everything in its PID namespace, is killed by the kernel when the thread that
  * started it ends, however that comes.
+ *
+ * @param mapsUsers whether a container gets its user from a second user namespace, inside the one that made its mounts
  */
-record Isolation(Unshare way, Path setpriv, Path mount) {
+record Isolation(Unshare way, Path setpriv, Path mount, boolean mapsUsers) {
 
     /** Asking the kernel takes milliseconds; a machine that needs longer is in trouble. */
     private static final Duration PROBE = Duration.ofSeconds(10);
@@ -39,9 +41,10 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
         List.of("unshare", "nsenter").forEach(Isolation::tool);
         Path mount = tool("mount");
         return Stream.of(Unshare.values())
-                .map(way -> new Isolation(way, setpriv, mount))
+                .map(way -> new Isolation(way, setpriv, mount, false))
                 .filter(Isolation::works)
                 .findFirst()
+                .map(Isolation::mapUsersIfPossible)
                 .orElseThrow(() -> new NoIsolationException(findObstacle()));
     }
 
@@ -82,7 +85,7 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
                 .orElseThrow(() -> new NoIsolationException("the program " + name + " (util-linux) is missing"));
     }
 
-    /** Whether this program is root; if not, containers run as its own user and cannot change it. */
+    /** Whether this program is root; if not, the machine sees every container as this program's user. */
     boolean root() {
         return way == Unshare.PRIVILEGED;
     }
@@ -96,14 +99,35 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
                 .succeeds(PROBE);
     }
 
+    /** An old {@code unshare} can map only root. Containers then see themselves as root, which most programs accept. */
+    private Isolation mapUsersIfPossible() {
+        boolean possible = !root()
+                && new Subprocess()
+                        .with(enter())
+                        .with(mapUser(1, 1))
+                        .with(List.of("/bin/sh", "-c", ":"))
+                        .succeeds(PROBE);
+        return new Isolation(way, setpriv, mount, possible);
+    }
+
+    private static List<String> mapUser(long uid, long gid) {
+        return List.of(tool("unshare").toString(), "--user", "--map-user=" + uid, "--map-group=" + gid, "--");
+    }
+
     /** What a command is to be put behind so that it runs, as process 1, in namespaces of its own. */
     List<String> enter() {
         return endWithParent(way.create(List.of("--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child")));
     }
 
-    /** What a command is to be put behind so that it runs in the namespaces of a process. */
-    List<String> join(long pid) {
-        return endWithParent(way.join(pid, List.of("--mount", "--uts", "--ipc", "--pid")));
+    /**
+     * What a command is to be put behind so that it runs in the namespaces of a container.
+     *
+     * @param outside the process that has made the namespaces; only its user namespace has the right to join them
+     * @param inside the container's process 1
+     */
+    List<String> join(long outside, long inside) {
+        return endWithParent(
+                way.join(outside, List.of("--mount", "--uts", "--ipc", "--pid=/proc/" + inside + "/ns/pid")));
     }
 
     private List<String> endWithParent(List<String> command) {
@@ -128,7 +152,11 @@ record Isolation(Unshare way, Path setpriv, Path mount) {
 
     /** What the program itself is to be put behind so that it runs as that user and still dies with its parent. */
     List<String> as(Optional<Long> uid, Optional<Long> gid) {
-        var command = new ArrayList<>(List.of(setpriv.toString()));
+        var command = new ArrayList<String>();
+        if (mapsUsers) {
+            uid.filter(id -> id != 0).ifPresent(id -> command.addAll(mapUser(id, gid.orElse(id))));
+        }
+        command.add(setpriv.toString());
         if (root()) {
             gid.or(() -> uid).ifPresent(id -> command.addAll(List.of("--regid", id.toString(), "--clear-groups")));
             uid.ifPresent(id -> command.addAll(List.of("--reuid", id.toString())));

@@ -50,7 +50,8 @@ import org.slf4j.LoggerFactory;
  * <h2>Limits</h2>
  *
  * <p>See {@link PodNetwork} for programs that listen on all addresses. CPU and memory limits are not enforced. Without
- * root every container runs as this program's own user, whatever its pod asks for.
+ * root a container sees the user that its pod asks for, but the machine sees this program's user: all containers own the same
+ * files.
  *
  * @hidden
  */
@@ -348,7 +349,8 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
             throw new IOException("the container does not run");
         }
         Container container = process.container();
-        var joining = new ArrayList<>(isolation.join(inside.get().pid()));
+        var joining = new ArrayList<>(
+                isolation.join(process.outside().pid(), inside.get().pid()));
         if (terminal) {
             joining.addAll(isolation.ownTerminal());
         }

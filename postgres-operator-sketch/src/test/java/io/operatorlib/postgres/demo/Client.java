@@ -4,8 +4,8 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.postgres.instance.Psql;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -22,11 +22,13 @@ record Client(Path programs, Supplier<List<String>> addresses, String password) 
     private static final long BETWEEN_TRIES_MILLIS = 100;
 
     Psql connect() throws IOException {
+        var environment = new HashMap<>(Machine.findLibraries(programs));
+        environment.put("PGPASSWORD", password);
         return Psql.connect(
                 programs.resolve("psql").toString(),
                 "host=" + String.join(",", addresses.get()) + " port=5432 user=postgres dbname=postgres"
                         + " target_session_attrs=read-write connect_timeout=2",
-                Map.of("PGPASSWORD", password),
+                environment,
                 new RealScheduler());
     }
 

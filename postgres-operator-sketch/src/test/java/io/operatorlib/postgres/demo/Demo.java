@@ -1,6 +1,7 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.testing.story.Teller;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,6 +57,12 @@ final class Demo {
     void create(boolean synchronous) throws Exception {
         teller.chapter("Create: a PostgresCluster of three" + (synchronous ? "" : ", whose commits wait for nobody"));
         admin.apply(cluster(NAME, 3, synchronous));
+        step("a primary and two replicas that stream", 3);
+    }
+
+    void createExample() throws Exception {
+        teller.chapter("Create: the PostgresCluster of deploy/example.yaml");
+        admin.apply(Files.readString(machine.module().resolve("deploy/example.yaml")));
         step("a primary and two replicas that stream", 3);
     }
 

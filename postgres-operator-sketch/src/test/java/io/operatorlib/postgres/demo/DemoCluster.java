@@ -25,8 +25,13 @@ final class DemoCluster {
      * @param seed decides what the proxy leaves to chance
      */
     static void tell(Machine machine, Class<?> operator, long seed, Teller teller, Told told) throws Exception {
+        tell(machine, Files.createTempDirectory("operator-lib-"), operator, seed, teller, told);
+    }
+
+    /** The same in an empty folder, which is deleted unless something fails. */
+    static void tell(Machine machine, Path folder, Class<?> operator, long seed, Teller teller, Told told)
+            throws Exception {
         long begin = System.nanoTime();
-        Path folder = Files.createTempDirectory("operator-lib-");
         System.setProperty("operatorlib.log", folder.resolve("cluster.log").toString());
         teller.note("what the cluster's parts say goes to " + folder.resolve("cluster.log"));
         try (var network = TcpProxy.start(seed);
@@ -36,8 +41,12 @@ final class DemoCluster {
                     + ShellWords.quote(cluster.kubeconfig().toString()));
             var admin = new PostgresAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             var demo = new Demo(machine, admin, teller);
-            demo.install(Files.readString(machine.module().resolve("deploy/install.yaml")));
-            told.on(admin, demo, network);
+            try {
+                demo.install(Files.readString(machine.module().resolve("deploy/install.yaml")));
+                told.on(admin, demo, network);
+            } finally {
+                boolean unused = Thread.interrupted(); // so that the cluster waits for the end of its processes
+            }
         }
         Folders.delete(folder); // where it failed, somebody will want to read it
         teller.chapter(

@@ -6,8 +6,6 @@ import io.operatorlib.testing.story.Teller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import testsupport.Prerequisites;
-import testsupport.Programs;
 
 /**
  * What {@code ./quickstart postgres} tells; half of it, where the property {@code operatorlib.postgres.whole} is not set.
@@ -20,8 +18,7 @@ class DemoE2E {
 
     @Test
     void noAcknowledgedWriteIsLostOrTakenByTwoInTheLifeOfACluster() throws Exception {
-        Prerequisites.require(Machine.runsPodsAsOthers(), "root, to run pods as other users");
-        var machine = Machine.with(Programs.postgres());
+        var machine = Machine.needed();
         long seed = Long.getLong("operatorlib.seed", 1);
         int episodes = Integer.getInteger("operatorlib.postgres.episodes", 0);
         var teller = new Teller(System.out, false);

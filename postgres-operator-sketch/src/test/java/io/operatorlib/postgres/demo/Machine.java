@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import testsupport.Checkout;
@@ -28,26 +29,27 @@ record Machine(Path programs, Path module) {
     private static final List<String> SMALL =
             List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
 
-    /** This machine, or an error that says that something is missing. */
-    static Machine needed() throws IOException {
-        if (!runsPodsAsOthers()) {
-            throw new IllegalStateException("start this program as root");
-        }
+    /** This machine with the PostgreSQL that tests use. */
+    static Machine needed() {
         return with(Programs.postgres());
     }
 
     /** This machine with the PostgreSQL of that folder. */
     static Machine with(Path programs) {
-        return new Machine(programs, Checkout.file("postgres-operator-sketch"));
+        return new Machine(programs.toAbsolutePath(), Checkout.file("postgres-operator-sketch"));
     }
 
-    /** Tells whether pods can run as other users, and says so where not: PostgreSQL refuses to run as root. */
-    static boolean runsPodsAsOthers() throws IOException {
-        boolean can = Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-        if (!can) {
-            System.err.println("the local cluster runs pods as their own users only where it is started by root");
-        }
-        return can;
+    /** The folder with the programs and all that they need: above {@code usr} in Debian's layout, and else above {@code bin}. */
+    private static Path findRoot(Path programs) {
+        String debian = programs.toString().replaceFirst("/usr/lib/postgresql/\\d+/bin$", "/");
+        return debian.equals(programs.toString()) ? programs.resolve("..").normalize() : Path.of(debian);
+    }
+
+    /** The variables with which the programs find their libraries, if their packages are unpacked and not installed. */
+    static Map<String, String> findLibraries(Path programs) {
+        String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
+        Path libraries = findRoot(programs).resolve("usr/lib/" + processor + "-linux-gnu");
+        return programs.startsWith("/usr") ? Map.of() : Map.of("LD_LIBRARY_PATH", libraries.toString());
     }
 
     // region through
@@ -58,7 +60,11 @@ record Machine(Path programs, Path module) {
     LocalCluster cluster(Path folder, TcpProxy network, Class<?> operator) throws IOException {
         return LocalCluster.start(LocalClusterOptions.in(folder)
                 .backoff(Duration.ofMillis(500), Duration.ofSeconds(5))
-                .through(network, PostgresCluster.REPLICATION_PORT, PostgresCluster.STATE_PORT)
+                .through(
+                        network,
+                        PostgresCluster.CLIENT_PORT,
+                        PostgresCluster.REPLICATION_PORT,
+                        PostgresCluster.STATE_PORT)
                 .images(ImageCatalog.of(
                         java("*/postgres-operator:*", operator),
                         instance(java("*/postgres-instance:*", InstanceManager.class), folder))));
@@ -84,11 +90,9 @@ record Machine(Path programs, Path module) {
         files.put("/etc/passwd", users);
         var environment = new LinkedHashMap<>(java.environment());
         environment.put("PATH", programs + ":" + environment.get("PATH"));
-        Path root = programs.getRoot().resolve(programs.subpath(0, Math.max(1, programs.getNameCount() - 5)));
-        if (!programs.startsWith("/usr")) {
-            files.put(root.toString(), root);
-            environment.put(
-                    "LD_LIBRARY_PATH", root.resolve("usr/lib/x86_64-linux-gnu").toString());
+        environment.putAll(findLibraries(programs));
+        if (!programs.startsWith("/usr") || programs.startsWith("/usr/local")) {
+            files.put(findRoot(programs).toString(), findRoot(programs));
         }
         return new LocalImage(java.pattern(), files, environment, java.entrypoint(), java.arguments());
     }

@@ -178,9 +178,13 @@ final class PostgresAdmin {
     }
 
     String password(String cluster) {
-        JsonObject secret = client.find(BuiltInKinds.of(V1Secret.class), key(cluster + "-passwords"))
-                .orElseThrow();
-        return new String(Base64.getDecoder().decode(Json.text(secret, "data", "superuser")), StandardCharsets.UTF_8);
+        return findPassword(cluster).orElseThrow();
+    }
+
+    Optional<String> findPassword(String cluster) {
+        return client.find(BuiltInKinds.of(V1Secret.class), key(cluster + "-passwords"))
+                .map(secret -> Base64.getDecoder().decode(Json.text(secret, "data", "superuser")))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     /** How often the container of a pod was started again. */

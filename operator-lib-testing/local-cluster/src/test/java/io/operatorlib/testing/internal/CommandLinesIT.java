@@ -11,6 +11,7 @@ import io.operatorlib.testing.startup.ClassArchive;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,27 @@ class CommandLinesIT {
         assertThat(Command.of(Checkout.file(script), "--help").run().successful())
                 .contains("./" + script);
         Command.of(Checkout.file(script), "--unknown").run().expect(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--keep --unknown",
+                "--keep postgres --unknown",
+                "--pods",
+                "postgres --kep",
+                "postgres --install-only",
+                "--on config --keep",
+                "--on config one two"
+            })
+    void theQuickstartRefusesAWrongArgumentBeforeItFetchesOrBuilds(String arguments, @TempDir Path folder)
+            throws IOException {
+        // alone in a folder, the script can do nothing but read its arguments
+        Path script = Files.copy(Checkout.file("quickstart"), folder.resolve("quickstart"));
+
+        assertThat(Command.of(script, arguments.split(" ")).run().expect(2))
+                .startsWith("quickstart: ")
+                .contains("./quickstart postgres --keep");
     }
 
     @Test

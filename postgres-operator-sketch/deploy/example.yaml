@@ -1,0 +1,9 @@
+apiVersion: postgres.operatorlib.io/v1beta1
+kind: PostgresCluster
+metadata:
+  name: db
+spec:
+  instances: 3
+  synchronous: true
+  storage:
+    size: 1Gi

@@ -82,4 +82,136 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The two images, made without a container engine: docs/postgres-operator/images.md -->
+    <profile>
+      <id>image</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <!-- the same Java runtime and C libraries as in the etcd operator's image -->
+                  <executable>${project.basedir}/../etcd-operator/src/image/runtime</executable>
+                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture}</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>postgres</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/image/postgres</executable>
+                  <commandlineArgs>"${project.build.directory}/image" ${image.architecture}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <configuration>
+              <from>
+                <image>scratch</image>
+                <platforms>
+                  <platform>
+                    <os>linux</os>
+                    <architecture>${image.architecture}</architecture>
+                  </platform>
+                </platforms>
+              </from>
+              <containerizingMode>packaged</containerizingMode>
+              <extraDirectories>
+                <paths>
+                  <path>
+                    <from>${project.build.directory}/image/root</from>
+                  </path>
+                </paths>
+                <permissions>
+                  <permission>
+                    <file>{/bin/*,/opt/*/bin/*,/opt/java/lib/jspawnhelper,/lib*/**}</file>
+                    <mode>755</mode>
+                  </permission>
+                </permissions>
+              </extraDirectories>
+              <container>
+                <jvmFlags>
+                  <!-- both programs wait more than they work -->
+                  <jvmFlag>-XX:TieredStopAtLevel=1</jvmFlag>
+                  <jvmFlag>-XX:+UseSerialGC</jvmFlag>
+                  <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains -->
+                  <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
+                  <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
+                </jvmFlags>
+              </container>
+            </configuration>
+            <executions>
+              <execution>
+                <id>operator</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+                <configuration>
+                  <to>
+                    <image>localhost/postgres-operator:${project.version}</image>
+                  </to>
+                  <container>
+                    <user>65532:65532</user>
+                    <mainClass>io.operatorlib.postgres.PostgresOperator</mainClass>
+                    <environment>
+                      <PATH>/opt/java/bin</PATH>
+                    </environment>
+                  </container>
+                  <outputPaths>
+                    <tar>${project.build.directory}/postgres-operator-image.tar</tar>
+                  </outputPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <id>instance</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+                <configuration>
+                  <to>
+                    <image>localhost/postgres-instance:${project.version}</image>
+                  </to>
+                  <extraDirectories>
+                    <paths combine.children="append">
+                      <path>
+                        <from>${project.build.directory}/image/postgres</from>
+                      </path>
+                    </paths>
+                  </extraDirectories>
+                  <container>
+                    <user>999:999</user>
+                    <mainClass>io.operatorlib.postgres.instance.InstanceManager</mainClass>
+                    <environment>
+                      <PATH>/opt/postgresql/bin:/opt/java/bin:/bin</PATH>
+                    </environment>
+                  </container>
+                  <outputPaths>
+                    <tar>${project.build.directory}/postgres-instance-image.tar</tar>
+                  </outputPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -100,6 +100,32 @@ class TutorialE2E {
         follow(List.of("etcd-operator/tutorial"), user, place, clone, clone, user.shareEtcd(List.of(Programs.etcd())));
     }
 
+    @Test
+    void runPostgres(@TempDir Path place) throws Exception {
+        Path module = Checkout.file("postgres-operator-sketch");
+        Prerequisites.require(
+                Files.isDirectory(module.resolve("target/demo-lib")), "the module postgres-operator-sketch, packaged");
+        var user = new OrdinaryUser(place);
+        Path clone = user.shareCheckout();
+        user.share(module, "my clone/postgres-operator-sketch");
+        var machine = Map.of("PG_BIN_DIR", sharePostgres(user).toString(), "OPERATORLIB_BUILT", "yes");
+        follow(List.of("postgres-operator/tutorial"), user, place, clone, clone, machine);
+
+        assertThat(clone.resolve("target")).as("the files after Ctrl-C").isEmptyDirectory();
+        assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
+                .as("the processes after Ctrl-C")
+                .noneMatch(command -> command.contains(place.toString()));
+    }
+
+    /** Every user can read an installed PostgreSQL. Another one is shared together with its libraries. */
+    private static Path sharePostgres(OrdinaryUser user) throws IOException {
+        Path programs = Programs.postgres();
+        Path root = Path.of(programs.toString().replaceFirst("(/usr/lib/postgresql/\\d+)?/bin$", ""));
+        return programs.startsWith("/usr")
+                ? programs
+                : user.share(root, "postgres").resolve(root.relativize(programs));
+    }
+
     private static void follow(
             List<String> names, OrdinaryUser user, Path place, Path folder, Path clone, Map<String, String> machine)
             throws Exception {

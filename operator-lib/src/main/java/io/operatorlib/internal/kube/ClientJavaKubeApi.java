@@ -77,6 +77,9 @@ public final class ClientJavaKubeApi implements KubeApi {
     /** Less than half of {@link #LONGEST_IDLE}, because a request just after one check suppresses the ping of the next. */
     private static final Duration PING = Duration.ofSeconds(20);
 
+    /** The version of an API server has a few hundred bytes. A proxy may answer with anything. */
+    private static final int LONGEST_PING_REPLY = 64 * 1024;
+
     private final Connection connection;
     private final KeepAlive keepAlive = new KeepAlive(
             CompletableFuture.delayedExecutor(PING.toSeconds(), TimeUnit.SECONDS, threads())::execute, this::ping);
@@ -178,8 +181,9 @@ public final class ClientJavaKubeApi implements KubeApi {
     private void ping() {
         var request = ApiRequest.of(ApiRequest.Method.GET, "/version"); // needs no permission
         try (ApiResponse response = send(request, access(request, System.nanoTime()), PING)) {
-            var unused = response.text(); // only a reply that was read frees its connection
-        } catch (NoReplyException e) {
+            var unused =
+                    response.body().readNBytes(LONGEST_PING_REPLY); // only a reply that was read frees its connection
+        } catch (NoReplyException | IOException e) {
             // the watches report an outage
         }
     }

@@ -51,7 +51,8 @@ class StartTrapsIT {
         });
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
-        server.createContext("/", exchange -> {
+        // only this path: during a list of over 30 seconds, the client's keep-alive asks for /version
+        server.createContext("/api/v1/pods", exchange -> {
             try (exchange) {
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
                 exchange.sendResponseHeaders(200, 0);

@@ -5,6 +5,7 @@ import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -130,6 +131,11 @@ public final class FencingProxy implements AutoCloseable {
     private void forward(SocketChannel from, SocketChannel to, BooleanSupplier mine) {
         var piece = ByteBuffer.allocate(PIECE);
         try {
+            if (to.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
+                to.setOption(
+                        StandardSocketOptions.TCP_NODELAY,
+                        true); // or the end of a message waits for an acknowledgement
+            }
             while (from.read(piece.clear()) >= 0 && condition == mine && mine.getAsBoolean()) {
                 piece.flip();
                 while (piece.hasRemaining()) {

@@ -1,6 +1,7 @@
 package io.operatorlib.postgres;
 
 import com.google.common.base.CaseFormat;
+import java.util.List;
 
 /** The planner's decision: at most one change, and its reason. */
 record Decision(Move move, Reason reason, String message) {
@@ -14,8 +15,8 @@ record Decision(Move move, Reason reason, String message) {
     /** Writes another designation for the instances. */
     record Update(Designation designation) implements Move {}
 
-    /** Creates an instance's pod, and its volume if the spec asks for storage. */
-    record Create(String instance) implements Move {}
+    /** Creates the pods of instances, and their volumes if the spec asks for storage. */
+    record Create(List<String> instances) implements Move {}
 
     /** Deletes the pod and the volume of an instance that is no member any more. */
     record Delete(String instance) implements Move {}
@@ -35,6 +36,8 @@ record Decision(Move move, Reason reason, String message) {
         STANDBY_SILENT,
         REPLICAS_LAG,
         DATA_LOST,
+        DESIGNATION_LOST,
+        CLIENTS_REFUSED,
         ASKING,
         // from here on a primary accepts writes, as far as was observed
         ALL_SERVING,

@@ -1,6 +1,7 @@
 package io.operatorlib.postgres;
 
 import io.operatorlib.postgres.InstanceState.Data;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * @param primary the instance that competes for the Lease; empty for none
  * @param term the Lease's term when the primary was chosen: if another instance has led since, there may be writes that
  *     the choice did not take into account, and it is void
- * @param had the state of the primary's data when it was chosen: everything that earlier primaries had acknowledged
+ * @param had a state that the primary's data has reached: when it was chosen, with everything that earlier primaries had
+ *     acknowledged, or later, when it was far ahead of its replicas
  * @param system PostgreSQL's identifier of the cluster's data; empty while the first instance creates the data. Once it
  *     is set, no instance creates data again.
  * @param members the instances that belong to the cluster
@@ -44,6 +46,11 @@ public record Designation(
     /** The designation of a new cluster: one instance, which creates the data. */
     static Designation first(String instance, Map<String, String> parameters) {
         return new Designation(1, 1, instance, -1, Data.NONE, "", List.of(instance), List.of(), parameters, "");
+    }
+
+    /** What is known about a cluster whose designation is lost: the instances that have a pod or a claim. */
+    static Designation lost(Collection<String> instances) {
+        return new Designation(0, 0, "", -1, Data.NONE, "", List.copyOf(instances), List.of(), Map.of(), "");
     }
 
     private Designation withPrimary(long nextEpoch, String next, long leaseTerm, Data data) {
@@ -77,6 +84,11 @@ public record Designation(
      */
     Designation handedTo(String lastPrimary) {
         return withPrimary(epoch, lastPrimary, term, had);
+    }
+
+    Designation withPosition(Data data) {
+        return new Designation(
+                revision + 1, epoch, primary, term, data.stopped(), system, members, synchronous, parameters, restart);
     }
 
     Designation withMember(String member) {

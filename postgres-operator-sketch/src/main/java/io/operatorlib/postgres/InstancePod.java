@@ -1,10 +1,14 @@
 package io.operatorlib.postgres;
 
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
+import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1EnvVarSource;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Observed;
@@ -52,6 +56,8 @@ final class InstancePod {
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
+    private static final String TOKEN = "AGENT_TOKEN";
+
     private InstancePod() {}
 
     static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, PostgresSpec.Storage storage) {
@@ -77,7 +83,24 @@ final class InstancePod {
                 .image(InstanceImage.choose(seen, from))
                 .resources(from.resources())
                 .securityContext(Pods.restrictedContainer());
+        if (ClusterResources.token(seen).isPresent()) {
+            var key = new V1SecretKeySelector()
+                    .name(ClusterResources.secretName(seen.meta().name()))
+                    .key(ClusterResources.TOKEN_KEY);
+            container(pod).addEnvItem(new V1EnvVar().name(TOKEN).valueFrom(new V1EnvVarSource().secretKeyRef(key)));
+        }
         return pod;
+    }
+
+    /** Tells whether a pod passes the cluster's token to its agent. The pods of 0.2.0 do not. */
+    static boolean hasToken(V1Pod pod) {
+        var variables = container(pod).getEnv();
+        return variables != null && variables.stream().anyMatch(variable -> TOKEN.equals(variable.getName()));
+    }
+
+    /** The name of the instance to which a pod or a claim belongs. */
+    static String name(KubernetesObject object) {
+        return Objects.requireNonNull(object.getMetadata().getName());
     }
 
     /** The container that runs PostgreSQL. A webhook may have put others before it. */

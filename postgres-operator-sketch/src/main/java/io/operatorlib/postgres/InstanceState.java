@@ -9,7 +9,7 @@ package io.operatorlib.postgres;
  * @param term the highest term of the Lease that it has seen
  * @param revision of the designation that it has read
  * @param epoch in which it last wrote its data as a primary; 0 for never
- * @param fit whether it could be the primary; if not, the problem tells why
+ * @param fit whether it could serve clients as the primary; if not, the problem tells why
  * @param problem the last problem; empty for none
  */
 public record InstanceState(
@@ -45,7 +45,8 @@ public record InstanceState(
      * @param system PostgreSQL's identifier of the data; empty if unknown
      * @param received the end of its write-ahead log, as a position in bytes; 0 for a replica that has started and not yet
      *     read all of its own log
-     * @param told the end of the primary's log, as the primary last reported it
+     * @param told the end of the primary's log, as the primary last reported it; negative if the primary may have
+     *     written on without this replica
      * @param streaming whether it is receiving the primary's log
      * @param pendingRestart whether a changed parameter is not in force: the instance has not taken it over yet, or it
      *     takes effect only after a restart
@@ -87,8 +88,13 @@ public record InstanceState(
         return role == Role.PRIMARY;
     }
 
-    /** Tells whether it is the primary, or a replica that streams. */
+    /** Tells whether it is the primary, or a replica that streams and could take over. */
     boolean serves() {
-        return primary() || data.streaming();
+        return primary() || (data.streaming() && fit);
+    }
+
+    /** Tells whether its commits wait for this standby, or for one of several that include it. */
+    boolean waitsFor(String standby) {
+        return data.synchronous().contains('"' + standby + '"');
     }
 }

@@ -6,6 +6,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import java.util.ArrayList;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,15 +35,31 @@ final class ParameterCheck {
 
     private ParameterCheck() {}
 
+    /** The parameters that users may set, with their names in lower case: PostgreSQL ignores the case. */
     static SortedMap<String, String> allowed(Map<String, String> parameters) {
-        return parameters.entrySet().stream()
-                .filter(entry -> mayBeSet(entry.getKey(), entry.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
+        var allowed = new TreeMap<String, String>();
+        new TreeMap<>(parameters).forEach((name, value) -> {
+            if (findProblem(name, value, parameters).isEmpty()) {
+                allowed.put(name.toLowerCase(Locale.ROOT), value);
+            }
+        });
+        return allowed;
     }
 
-    // a value with a line break would add another setting to the configuration file
-    private static boolean mayBeSet(String name, String value) {
-        return name.matches("[a-z][a-z0-9_.]*") && !MANAGED.contains(name) && !value.matches("(?s).*[\\x00-\\x1f].*");
+    private static Optional<String> findProblem(String name, String value, Map<String, String> all) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        if (!name.matches("[A-Za-z][A-Za-z0-9_.]*")) {
+            return Optional.of("is no valid name: use letters, digits, underscores and dots");
+        }
+        if (MANAGED.contains(lowerCase)) {
+            return Optional.of("is managed by the operator");
+        }
+        if (!name.equals(lowerCase) && all.containsKey(lowerCase)) {
+            return Optional.of("is also set as " + lowerCase + ": remove one of the two");
+        }
+        // a line break would add another setting to the configuration file
+        boolean control = value.chars().anyMatch(character -> character < ' ' && character != '\t');
+        return control ? Optional.of("has a line break or another control character") : Optional.empty();
     }
 
     /** The image of a pod that counts as up to date and has another one. */
@@ -82,14 +99,21 @@ final class ParameterCheck {
      *
      * @param refusal why PostgreSQL refuses the parameters
      */
-    static Condition condition(Observed<ClusterSpec, PostgresStatus> seen, Optional<String> refusal) {
+    static Condition condition(
+            Observed<ClusterSpec, PostgresStatus> seen, Designation designation, Optional<String> refusal) {
         var refused = new ArrayList<String>();
         refusal.ifPresent(refused::add);
-        new TreeMap<>(seen.spec().settings()).forEach((name, value) -> {
-            if (!mayBeSet(name, value)) {
-                refused.add("parameters." + name + " is managed by the operator");
-            }
-        });
+        var parameters = seen.spec().settings();
+        new TreeMap<>(parameters)
+                .forEach((name, value) -> findProblem(name, value, parameters)
+                        .ifPresent(problem -> refused.add("parameters." + name + " " + problem)));
+        String preferred = Objects.requireNonNullElse(seen.spec().primary(), "");
+        var members = designation.members();
+        if (!preferred.isEmpty()
+                && !members.contains(preferred)
+                && members.size() >= seen.spec().instances()) {
+            refused.add("primary " + preferred + " is no instance: choose one of " + String.join(", ", members));
+        }
         var template = PodTemplate.of(seen.spec());
         seen.owned(V1Pod.class).stream()
                 .flatMap(pod -> unchanged(pod, template).stream())

@@ -5,7 +5,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.PodProblem;
 import io.operatorlib.Pods;
 import io.operatorlib.postgres.PodTemplate.Change;
-import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -25,11 +24,15 @@ record PodState(
     /** The annotation with the ID of the container that ran the former image. */
     static final String REPLACED = PostgresCluster.GROUP + "/replaced-container";
 
-    static PodState of(V1Pod pod, PodTemplate desired) {
+    /** @param token whether the cluster has a token for its agents */
+    static PodState of(V1Pod pod, PodTemplate desired, boolean token) {
         var meta = Objects.requireNonNull(pod.getMetadata());
         // what an earlier release has created counts as up to date: an update of the operator restarts nothing
         var template = PodTemplate.read(pod).orElse(desired);
         var change = template.changeTo(desired);
+        if (change == Change.IMAGE && token && !InstancePod.hasToken(pod)) {
+            change = Change.POD; // the variables of a pod cannot be changed
+        }
         boolean deleting = meta.getDeletionTimestamp() != null;
         String replaced =
                 meta.getAnnotations() == null ? null : meta.getAnnotations().get(REPLACED);
@@ -47,20 +50,6 @@ record PodState(
     private static boolean hasVolume(V1Pod pod) {
         var volumes = Objects.requireNonNull(pod.getSpec()).getVolumes();
         return volumes != null && volumes.stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
-    }
-
-    /**
-     * The template for a new pod. While an instance does not run with the one that the spec gives today, others get one with
-     * which an instance runs.
-     */
-    static PodTemplate ofNewPod(Collection<PodState> pods, PodTemplate desired) {
-        boolean unproven = pods.stream().anyMatch(pod -> pod.change() == Change.NONE && !pod.ready())
-                && pods.stream().noneMatch(pod -> pod.change() == Change.NONE && pod.ready());
-        return pods.stream()
-                .filter(pod -> unproven && pod.ready())
-                .map(PodState::template)
-                .findFirst()
-                .orElse(desired);
     }
 
     /** The ID of the container that the pod runs, or ran last. */

@@ -1,6 +1,7 @@
 package io.operatorlib.postgres;
 
 import com.google.gson.Gson;
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
@@ -75,8 +76,13 @@ record PodTemplate(
 
     /** The template of a pod; empty for one that an earlier release of the operator created. */
     static Optional<PodTemplate> read(V1Pod pod) {
-        var annotations = Objects.requireNonNull(pod.getMetadata()).getAnnotations();
-        return Optional.ofNullable(annotations == null ? null : annotations.get(ANNOTATION))
+        return read(pod, ANNOTATION);
+    }
+
+    /** The template in an annotation of a pod or a claim. */
+    static Optional<PodTemplate> read(KubernetesObject object, String annotation) {
+        var annotations = object.getMetadata().getAnnotations();
+        return Optional.ofNullable(annotations == null ? null : annotations.get(annotation))
                 .map(json -> GSON.fromJson(json, PodTemplate.class));
     }
 

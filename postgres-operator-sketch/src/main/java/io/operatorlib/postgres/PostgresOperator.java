@@ -4,7 +4,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
@@ -22,8 +21,6 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.leader.LeaderElection;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The PostgreSQL operator. A program that embeds it selects the {@link Defaults}, as {@link #main} does, because they also apply to the
@@ -40,8 +37,12 @@ public final class PostgresOperator {
 
     private PostgresOperator() {}
 
-    /** The operator with the given client of the instances. */
+    /** The operator with the given client of the instances. Its agents get no token, because that client cannot use one. */
     public static Operator create(Asking instances) {
+        return create(new InstancePoller(instances, null));
+    }
+
+    static Operator create(InstancePoller instances) {
         return Operator.named(NAME)
                 .crd(PostgresCluster.CRD)
                 .controller(controller(instances))
@@ -50,6 +51,10 @@ public final class PostgresOperator {
 
     /** The operator as the manifest installs it: with leader election and the conversion webhook. */
     public static Operator installed(Asking instances) {
+        return installed(new InstancePoller(instances, null));
+    }
+
+    static Operator installed(InstancePoller instances) {
         return create(instances)
                 .installation(PostgresInstallation.create())
                 // the Lease of each cluster is created beforehand, so that it is deleted with its cluster
@@ -60,12 +65,14 @@ public final class PostgresOperator {
 
     public static void main(String[] args) {
         var agents = new Agents(PostgresCluster.STATE_PORT);
-        installed((addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)))
-                .defaults(Defaults.V0_3)
-                .run(args);
+        var poller = new InstancePoller(
+                (addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)),
+                token -> (addresses, revision) ->
+                        new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
+        installed(poller).defaults(Defaults.V0_3).run(args);
     }
 
-    static Controller<ClusterSpec, PostgresStatus> controller(Asking instances) {
+    static Controller<ClusterSpec, PostgresStatus> controller(InstancePoller instances) {
         return Controller.of(PostgresCluster.WHOLE)
                 .owns(V1Pod.class)
                 .owns(V1Service.class)
@@ -74,31 +81,14 @@ public final class PostgresOperator {
                 .owns(Selection.of(V1Secret.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1ServiceAccount.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1RoleBinding.class).withLabel("app", "postgres"))
-                .polls(Instances.class, PostgresOperator::interval, seen -> observe(instances, seen))
+                .polls(Instances.class, PostgresOperator::interval, instances::poll)
                 .gauges(PostgresOperator::measures)
-                .reconcile(new PostgresReconciler());
-    }
-
-    private static Instances observe(Asking instances, Observed<ClusterSpec, PostgresStatus> seen)
-            throws InterruptedException {
-        var addresses = new TreeMap<String, String>();
-        for (V1Pod pod : seen.owned(V1Pod.class)) {
-            Optional.ofNullable(pod.getStatus())
-                    .map(V1PodStatus::getPodIP)
-                    .filter(address -> !address.isEmpty())
-                    .ifPresent(address -> addresses.put(PostgresReconciler.instance(pod), address));
-        }
-        long revision =
-                PostgresReconciler.designation(seen).map(Designation::revision).orElse(0L);
-        return instances.ask(addresses, revision);
+                .reconcile(new PostgresReconciler(instances.usesTokens()));
     }
 
     private static Duration interval(Observed<ClusterSpec, PostgresStatus> seen) {
-        boolean stable = PostgresReconciler.designation(seen)
-                .filter(designation ->
-                        PostgresReconciler.decide(seen, designation).reason().settled())
-                .isPresent();
-        return stable ? STABLE : CHANGING;
+        var decision = PostgresReconciler.decide(seen, PostgresReconciler.view(seen));
+        return decision.reason().settled() ? STABLE : CHANGING;
     }
 
     private static List<Measure> measures(Resource<ClusterSpec, PostgresStatus> cluster) {

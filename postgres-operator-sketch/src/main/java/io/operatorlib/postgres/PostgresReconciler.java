@@ -1,6 +1,5 @@
 package io.operatorlib.postgres;
 
-import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -9,22 +8,29 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.agent.AgentConfig;
-import io.operatorlib.postgres.InstanceState.Data;
+import io.operatorlib.postgres.Decision.Reason;
 import io.operatorlib.postgres.PodTemplate.Change;
-import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
 
-/** Plans the shared objects of a PostgreSQL cluster, the change that the {@link Planner} decided on, and the status. */
+/**
+ * Plans the shared objects of a PostgreSQL cluster, the change that the {@link Planner} decided on, and the status.
+ *
+ * <p>A failed step stops the steps after it. So every step before the planner's change is in an independent part, and no refused
+ * write can prevent a failover.
+ */
 final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus> {
     /** Services and replication slots are named after a cluster. */
     private static final String NAME = "[a-z]([-a-z0-9]*[a-z0-9])?";
 
-    /** The status reports the possible loss in steps of this size, so that not every commit changes the status. */
-    private static final long LOSS_STEP = 1L << 20;
+    private final boolean tokens;
+
+    /** @param tokens whether clusters get a token for their agents */
+    PostgresReconciler(boolean tokens) {
+        this.tokens = tokens;
+    }
 
     @Override
     public Plan<PostgresStatus> reconcile(Observed<ClusterSpec, PostgresStatus> seen) {
@@ -36,46 +42,67 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             String problem =
                     "metadata.name must begin with a letter and have no dots: create the cluster with another name";
             return Plan.<PostgresStatus>withoutStatus()
-                    .condition(Condition.ready(false, Decision.Reason.BOOTSTRAPPING.text(), problem))
+                    .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), problem))
                     .condition(Condition.of("SpecAccepted", false, "Refused", problem));
         }
-        var designation = designation(seen);
-        if (designation.isEmpty()) {
-            var first = Designation.first(
-                    seen.meta().name() + "-1",
-                    ParameterCheck.allowed(seen.spec().settings()));
-            return ClusterResources.all(seen, Plan.withoutStatus())
-                    .apply(ClusterResources.lease(seen))
-                    .create(AgentConfig.write(ClusterResources.designation(seen), first))
-                    .condition(Condition.ready(
-                            false, Decision.Reason.BOOTSTRAPPING.text(), "the cluster is being created"));
+        var cluster = view(seen);
+        if (designation(seen).isEmpty() && cluster.designation().members().isEmpty()) {
+            return bootstrap(seen);
         }
         // region reconcile
-        var answers = seen.externalState(Instances.class).known();
-        var decision = decide(seen, designation.get());
-        var plan = report(seen, designation.get(), decision, answers.orElse(new Instances(new TreeMap<>())));
-        return seen.spec().isPaused() || answers.isEmpty()
-                ? plan
-                : change(seen, labelled(seen, ClusterResources.all(seen, plan), answers.get()), decision);
+        var decision = decide(seen, cluster);
+        var report = new ClusterReport(cluster, decision);
+        var plan = Plan.of(report.status())
+                .condition(report.ready())
+                .condition(ParameterCheck.condition(seen, cluster.designation(), report.refusal()));
+        if (seen.spec().isPaused() || !isPolled(seen)) {
+            return plan;
+        }
+        plan = ClusterResources.applyIndependently(seen, labelPods(seen, cluster, plan), tokens);
+        return InstanceImage.rememberDefault(seen, move(seen, cluster, plan, decision));
         // endregion
     }
 
-    static Decision decide(Observed<ClusterSpec, PostgresStatus> seen, Designation designation) {
-        var answers = seen.externalState(Instances.class).known();
-        if (answers.isEmpty()) {
-            return Decision.hold(Decision.Reason.ASKING, "waiting for the instances' states");
-        }
-        if (seen.spec().isPaused()) {
-            return Decision.hold(Decision.Reason.PAUSED, "spec.paused is set: the operator changes nothing");
-        }
-        return new Planner(seen.meta().name(), seen.spec(), designation, pods(seen), answers.get()).decide();
+    /** The plan of a cluster that has no designation, no pod and no claim. */
+    private Plan<PostgresStatus> bootstrap(Observed<ClusterSpec, PostgresStatus> seen) {
+        var first = Designation.first(
+                seen.meta().name() + "-1", ParameterCheck.allowed(seen.spec().settings()));
+        return ClusterResources.applyAll(seen, tokens)
+                .create(AgentConfig.write(ClusterResources.designation(seen), first))
+                .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), "the cluster is being created"));
     }
 
-    private static Map<String, PodState> pods(Observed<ClusterSpec, PostgresStatus> seen) {
+    static Decision decide(Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster) {
+        if (!isPolled(seen)) {
+            return Decision.hold(Reason.ASKING, "waiting for the instances' states");
+        }
+        if (seen.spec().isPaused()) {
+            return Decision.hold(Reason.PAUSED, "spec.paused is set: the operator changes nothing");
+        }
+        return designation(seen).isEmpty() ? new Recovery(cluster).decide() : new Planner(cluster).decide();
+    }
+
+    private static boolean isPolled(Observed<ClusterSpec, PostgresStatus> seen) {
+        return seen.externalState(Instances.class).known().isPresent();
+    }
+
+    static ClusterView view(Observed<ClusterSpec, PostgresStatus> seen) {
         var pods = new TreeMap<String, PodState>();
         var template = PodTemplate.of(seen.spec());
-        seen.owned(V1Pod.class).forEach(pod -> pods.put(instance(pod), PodState.of(pod, template)));
-        return pods;
+        boolean token = ClusterResources.token(seen).isPresent();
+        seen.owned(V1Pod.class).forEach(pod -> pods.put(InstancePod.name(pod), PodState.of(pod, template, token)));
+        var instances = new TreeSet<>(pods.keySet());
+        seen.owned(V1PersistentVolumeClaim.class).forEach(claim -> instances.add(InstancePod.name(claim)));
+        return new ClusterView(
+                seen.meta().name(),
+                seen.spec(),
+                designation(seen).orElseGet(() -> Designation.lost(instances)),
+                pods,
+                seen.externalState(Instances.class)
+                        .known()
+                        .map(Instances::answers)
+                        .orElseGet(TreeMap::new),
+                seen.meta().annotations().getOrDefault(Consent.ANNOTATION, ""));
     }
 
     static Optional<Designation> designation(Observed<ClusterSpec, PostgresStatus> seen) {
@@ -83,40 +110,26 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
         return seen.owned(V1ConfigMap.class, name).map(map -> AgentConfig.read(map, Designation.class));
     }
 
-    private static boolean deleting(KubernetesObject object) {
-        return object.getMetadata().getDeletionTimestamp() != null;
-    }
-
-    static String instance(V1Pod pod) {
-        return Objects.requireNonNull(Objects.requireNonNull(pod.getMetadata()).getName());
-    }
-
-    private static Plan<PostgresStatus> change(
-            Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan, Decision decision) {
-        // last, so that a failover does not depend on that write
-        return InstanceImage.rememberDefault(seen, move(seen, plan, decision));
-    }
-
     private static Plan<PostgresStatus> move(
-            Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan, Decision decision) {
+            Observed<ClusterSpec, PostgresStatus> seen,
+            ClusterView cluster,
+            Plan<PostgresStatus> plan,
+            Decision decision) {
+        var newPods = new NewPods(seen, cluster);
         if (decision.move() instanceof Decision.Update update) {
-            var updated = plan.apply(AgentConfig.write(ClusterResources.designation(seen), update.designation()));
-            return decision.serving()
-                    ? updated
-                    : updated.event(decision.reason().text(), decision.message());
+            for (String member : update.designation().members()) {
+                if (cluster.surplus(member) && !cluster.pods().containsKey(member)) {
+                    plan = newPods.tryMember(plan, member, update.designation());
+                }
+            }
+            plan = plan.apply(AgentConfig.write(ClusterResources.designation(seen), update.designation()));
+            return decision.serving() ? plan : plan.event(decision.reason().text(), decision.message());
         }
         if (decision.move() instanceof Decision.Create create) {
-            var former = seen.owned(V1PersistentVolumeClaim.class, create.instance());
-            if (former.filter(PostgresReconciler::deleting).isPresent()) {
-                return plan; // the new instance must not start with the data of a volume that is being deleted
+            for (String instance : create.instances()) {
+                plan = plan.independently(part -> newPods.create(part, instance));
             }
-            // the API server may refuse another size or class for a claim, which would keep the pod from returning
-            var storage = former.isPresent() ? null : seen.spec().storage();
-            return (storage == null ? plan : plan.apply(InstancePod.claim(seen, create.instance(), storage)))
-                    .create(InstancePod.pod(
-                            seen,
-                            create.instance(),
-                            PodState.ofNewPod(pods(seen).values(), PodTemplate.of(seen.spec()))));
+            return plan;
         }
         if (decision.move() instanceof Decision.ChangeImage change) {
             var pod = seen.owned(V1Pod.class, change.instance()).orElseThrow();
@@ -124,8 +137,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
                     .event("InstanceChanged", decision.message());
         }
         if (decision.move() instanceof Decision.Recreate recreate) {
-            return plan.delete(seen.owned(V1Pod.class, recreate.instance()).orElseThrow())
-                    .event("InstanceChanged", decision.message());
+            return newPods.replace(plan, recreate.instance()).event("InstanceChanged", decision.message());
         }
         if (decision.move() instanceof Decision.Delete delete) {
             var claim = seen.owned(V1PersistentVolumeClaim.class, delete.instance());
@@ -138,65 +150,30 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
     }
 
     /** Labels each pod with its instance's role, by which the Services select it, and as the spec says. */
-    private static Plan<PostgresStatus> labelled(
-            Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan, Instances instances) {
-        var labelled = plan;
+    private static Plan<PostgresStatus> labelPods(
+            Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster, Plan<PostgresStatus> plan) {
+        if (designation(seen).isEmpty()) {
+            return plan; // the roles are unknown, so each pod stays in its Service
+        }
         var desired = PodTemplate.of(seen.spec());
-        for (V1Pod pod : seen.owned(V1Pod.class)) {
-            var state = instances.answers().getOrDefault(instance(pod), InstanceState.SILENT);
-            labelled = labelled.label(pod, PostgresCluster.ROLE_LABEL, state.primary() ? "primary" : "replica");
+        var newPods = new NewPods(seen, cluster);
+        for (var each : cluster.pods().entrySet()) {
+            String name = each.getKey();
+            V1Pod pod = seen.owned(V1Pod.class, name).orElseThrow();
+            // a primary that does not answer the operator may still serve its clients
+            boolean primary = name.equals(cluster.designation().primary())
+                    && !cluster.state(name).replica();
+            plan = plan.independently(
+                            part -> part.label(pod, PostgresCluster.ROLE_LABEL, primary ? "primary" : "replica"))
+                    .independently(part -> newPods.recordTemplate(part, name, each.getValue()));
             // an earlier release of the operator has written no template
             var has = PodTemplate.read(pod);
             if (has.filter(template -> template.equals(desired) || template.changeTo(desired) != Change.NONE)
                     .isEmpty()) {
-                labelled = labelled.patch(
-                        pod, Map.of("metadata", has.orElse(desired).metadata(desired)));
+                var patch = Map.of("metadata", has.orElse(desired).metadata(desired));
+                plan = plan.independently(part -> part.patch(pod, patch));
             }
         }
-        return labelled;
-    }
-
-    private static Plan<PostgresStatus> report(
-            Observed<ClusterSpec, PostgresStatus> seen,
-            Designation designation,
-            Decision decision,
-            Instances instances) {
-        var answers = instances.answers().values();
-        var primary = Optional.ofNullable(instances.answers().get(designation.primary()))
-                .filter(InstanceState::primary);
-        var reported = answers.stream().map(PostgresStatus.Instance::of).toList();
-        var status = new PostgresStatus(
-                designation.primary(),
-                (int) answers.stream().filter(InstanceState::serves).count(),
-                reported.stream()
-                        .mapToInt(PostgresStatus.Instance::timeline)
-                        .max()
-                        .orElse(0),
-                decision.reason().text(),
-                designation.synchronous().isEmpty() ? loss(primary, answers) : Long.valueOf(0),
-                reported);
-        boolean serving = primary.isPresent() && decision.serving();
-        return Plan.of(status)
-                .condition(Condition.ready(serving, decision.reason().text(), decision.message()))
-                .condition(ParameterCheck.condition(seen, refusal(designation, instances)));
-    }
-
-    /** Why the instance that should take over the parameters keeps the former ones. */
-    private static Optional<String> refusal(Designation designation, Instances instances) {
-        return Optional.ofNullable(instances.answers().get(designation.restart()))
-                .filter(state -> state.serves() && state.data().pendingRestart())
-                .map(InstanceState::problem)
-                .filter(problem -> !problem.isEmpty());
-    }
-
-    private static @Nullable Long loss(Optional<InstanceState> primary, Collection<InstanceState> answers) {
-        var received = answers.stream()
-                .map(InstanceState::data)
-                .filter(Data::streaming)
-                .mapToLong(Data::received);
-        var best = received.max();
-        return primary.isEmpty() || best.isEmpty()
-                ? null
-                : (Math.max(0, primary.get().data().received() - best.getAsLong()) / LOSS_STEP + 1) * LOSS_STEP;
+        return plan;
     }
 }

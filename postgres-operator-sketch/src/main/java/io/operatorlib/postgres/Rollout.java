@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * Decides how changes of the spec reach the instances, one at a time. A pure function, like the {@link Planner}, which
@@ -29,28 +28,23 @@ final class Rollout {
     private static final String CORRECT =
             ". No other instance is changed meanwhile. If the spec is the cause, correct it";
 
+    private final ClusterView cluster;
     private final ClusterSpec spec;
     private final Designation designation;
     private final Map<String, PodState> pods;
-    private final SortedMap<String, InstanceState> states;
     private final PodTemplate desired;
 
-    Rollout(ClusterSpec spec, Designation designation, Map<String, PodState> pods, Instances instances) {
-        this.spec = spec;
-        this.designation = designation;
-        this.pods = pods;
-        this.states = instances.answers();
+    Rollout(ClusterView cluster) {
+        this.cluster = cluster;
+        this.spec = cluster.spec();
+        this.designation = cluster.designation();
+        this.pods = cluster.pods();
         this.desired = PodTemplate.of(spec);
     }
 
     /** The pod of an instance that has one. */
     private PodState pod(String instance) {
         return Objects.requireNonNull(pods.get(instance));
-    }
-
-    /** Tells whether the pod of an instance has to change. */
-    boolean outdated(String instance) {
-        return change(instance) != Change.NONE;
     }
 
     private Change change(String instance) {
@@ -74,7 +68,7 @@ final class Rollout {
     }
 
     private Optional<Decision> changePods(String primary, boolean successor) {
-        var outdated = designation.members().stream().filter(this::outdated).toList();
+        var outdated = designation.members().stream().filter(cluster::outdated).toList();
         var starting = designation.members().stream()
                 .filter(pods::containsKey)
                 .filter(name -> pod(name).restarting() || (!pod(name).ready() && !outdated.isEmpty()))
@@ -155,7 +149,8 @@ final class Rollout {
     Decision insteadOf(Decision waiting) {
         var parameters = ParameterCheck.allowed(spec.settings());
         // another revision would delay the choice of a new primary
-        boolean choosing = !waiting.serving() && states.values().stream().anyMatch(InstanceState::replica);
+        boolean choosing =
+                !waiting.serving() && cluster.states().values().stream().anyMatch(InstanceState::replica);
         if (!choosing && !parameters.equals(designation.parameters())) {
             var reason = waiting.serving() ? Reason.SETTING_PARAMETERS : waiting.reason();
             return update(designation.withParameters(parameters), reason, "parameters are being changed");
@@ -188,7 +183,8 @@ final class Rollout {
     private Optional<String> broken(boolean serving) {
         boolean starting = pods.values().stream().anyMatch(pod -> pod.change() == Change.NONE && !pod.ready());
         return designation.members().stream()
-                .filter(name -> !starting && outdated(name) && !pod(name).deleting())
+                .filter(name ->
+                        !starting && cluster.outdated(name) && !pod(name).deleting())
                 .filter(name -> !pod(name).ready())
                 .filter(name ->
                         !pod(name).trouble().isEmpty() || !isProven(pod(name).template()))
@@ -228,6 +224,6 @@ final class Rollout {
     }
 
     private InstanceState state(String name) {
-        return states.getOrDefault(name, InstanceState.SILENT);
+        return cluster.state(name);
     }
 }

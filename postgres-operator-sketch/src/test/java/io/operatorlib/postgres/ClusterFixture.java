@@ -19,6 +19,7 @@ final class ClusterFixture {
 
     private final Map<String, PodState> pods = new TreeMap<>();
     private boolean volumes;
+    private String consent = "";
     private final SortedMap<String, InstanceState> states = new TreeMap<>();
     private Designation designation = Designation.first("db-1", Map.of())
             .withSystem(SYSTEM)
@@ -230,7 +231,16 @@ final class ClusterFixture {
     }
 
     Decision decide() {
-        return new Planner("db", spec, designation, pods(), new Instances(states)).decide();
+        return new Planner(view()).decide();
+    }
+
+    ClusterView view() {
+        return new ClusterView("db", spec, designation, pods(), states, consent);
+    }
+
+    ClusterFixture consent(String annotation) {
+        consent = annotation;
+        return this;
     }
 
     /** The designation that the planner's decision writes. */

@@ -27,7 +27,7 @@ class PlannerTest {
                 .withoutPod("db-1")
                 .withoutPod("db-2")
                 .withoutPod("db-3");
-        assertThat(cluster.decide().move()).isEqualTo(new Create("db-1"));
+        assertThat(cluster.decide().move()).isEqualTo(new Create(List.of("db-1")));
         cluster.pod("db-1", false);
         assertThat(cluster.decide().move()).isEqualTo(new Nothing());
         cluster.state("db-1", state -> ClusterFixture.as(state, Role.PRIMARY));
@@ -37,7 +37,7 @@ class PlannerTest {
     @Test
     void aPrimaryIsReplacedOnlyWhenTheLeaseIsFree() {
         cluster.withoutPod("db-1");
-        assertThat(cluster.decide().move()).isEqualTo(new Create("db-1"));
+        assertThat(cluster.decide().move()).isEqualTo(new Create(List.of("db-1")));
         cluster.leaseFree();
         assertThat(cluster.updated().primary()).isIn("db-2", "db-3");
         assertThat(cluster.updated().epoch()).isEqualTo(2);
@@ -64,6 +64,35 @@ class PlannerTest {
         assertThat(cluster.decide().reason()).isEqualTo(Reason.REPLICAS_LAG);
         cluster.state("db-2", state -> ClusterFixture.at(state, 1, POSITION, POSITION + (1L << 20)));
         assertThat(cluster.updated().primary()).isEqualTo("db-2");
+    }
+
+    @Test
+    void aReplicaWhoseLagIsUnknownIsPromotedOnlyWithAConsentForThisEpoch() {
+        cluster.unreachable("db-1").leaseFree();
+        List.of("db-2", "db-3")
+                .forEach(name -> cluster.state(name, state -> ClusterFixture.at(state, 1, POSITION, -1)));
+        assertThat(cluster.decide().move()).isEqualTo(new Nothing());
+        assertThat(cluster.decide().message()).contains("lag is unknown", "accept-loss=db-2.2");
+        assertThat(cluster.consent("db-2.1").decide().move()).isEqualTo(new Nothing());
+        assertThat(cluster.consent("db-2.2").updated().primary()).isEqualTo("db-2");
+    }
+
+    @Test
+    void thePositionOfAPrimaryThatIsFarAheadIsRecordedOnceAndCountsAfterItsLoss() {
+        cluster.state("db-1", state -> ClusterFixture.at(state, 1, POSITION + (50L << 20), 0));
+        var recorded = cluster.updated();
+        cluster.designation(designation -> recorded);
+        assertThat(cluster.decide().move()).isEqualTo(new Nothing());
+
+        cluster.unreachable("db-1").leaseFree();
+
+        assertThat(cluster.decide().reason()).isEqualTo(Reason.REPLICAS_LAG);
+    }
+
+    @Test
+    void allMissingPodsAreCreatedTogether() {
+        cluster.withoutPod("db-1").withoutPod("db-2").withoutPod("db-3");
+        assertThat(cluster.decide().move()).isEqualTo(new Create(List.of("db-1", "db-2", "db-3")));
     }
 
     @Test
@@ -160,7 +189,7 @@ class PlannerTest {
         cluster.spec(ClusterFixture.synchronous())
                 .designation(designation -> designation.withSynchronous(List.of("db-2", "db-3")));
         cluster.unreachable("db-1").withoutPod("db-3").leaseFree();
-        assertThat(cluster.decide().move()).isEqualTo(new Create("db-3"));
+        assertThat(cluster.decide().move()).isEqualTo(new Create(List.of("db-3")));
     }
 
     @Test
@@ -237,7 +266,7 @@ class PlannerTest {
         cluster.spec(ClusterFixture.instances(5));
         assertThat(cluster.updated().members()).endsWith("db-4");
         cluster.designation(designation -> designation.withMember("db-4"));
-        assertThat(cluster.decide().move()).isEqualTo(new Create("db-4"));
+        assertThat(cluster.decide().move()).isEqualTo(new Create(List.of("db-4")));
         cluster.pod("db-4", false);
         assertThat(cluster.decide().reason()).isEqualTo(Reason.REPLICA_NOT_STREAMING);
         cluster.state("db-4", state -> state);

@@ -17,6 +17,7 @@ import io.operatorlib.agent.AgentConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ class PostgresReconcilerTest {
     }
 
     private static Plan<PostgresStatus> plan(Observed.Builder<ClusterSpec, PostgresStatus> seen) {
-        return new PostgresReconciler().reconcile(seen.build());
+        return new PostgresReconciler(true).reconcile(seen.build());
     }
 
     private static Condition condition(Plan<PostgresStatus> plan, String type) {
@@ -69,9 +70,35 @@ class PostgresReconcilerTest {
     }
 
     @Test
-    void eachUserGetsAGeneratedPasswordInAnIndependentPart() {
-        var part = (Step.Independent) plan(seen(spec(null, null))).steps().get(0);
-        assertThat(((Step.Generate) part.steps().get(0)).secret().keys()).containsExactly("replication", "superuser");
+    void theAgentsGetATokenOnlyFromAnOperatorThatCanUseOne() {
+        var seen = seen(spec(null, null)).build();
+        var with = (Step.Generate)
+                new PostgresReconciler(true).reconcile(seen).steps().get(0);
+        var without = (Step.Generate)
+                new PostgresReconciler(false).reconcile(seen).steps().get(0);
+
+        assertThat(with.secret().keys()).containsExactly("agent-token", "replication", "superuser");
+        assertThat(without.secret().keys()).containsExactly("replication", "superuser");
+    }
+
+    private static Stream<Step> flatten(List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
+    }
+
+    @Test
+    void aPreferredPrimaryThatIsNoInstanceIsRefused() {
+        var spec = new ClusterSpec(1, null, null, null, null, null, null, "db-7", null, null);
+        var plan = plan(seen(spec).owned(V1ConfigMap.class, List.of(configMap(Designation.first("db-1", Map.of())))));
+
+        assertThat(condition(plan, "SpecAccepted").message())
+                .isEqualTo("primary db-7 is no instance: choose one of db-1");
+    }
+
+    @Test
+    void theCaseOfAParameterDoesNotMatterAndItsValueMayHaveATab() {
+        assertThat(ParameterCheck.allowed(Map.of("TimeZone", "UTC", "log_line_prefix", "%m\t", "FSync", "off")))
+                .isEqualTo(Map.of("timezone", "UTC", "log_line_prefix", "%m\t"));
     }
 
     @Test
@@ -108,7 +135,7 @@ class PostgresReconcilerTest {
                 .externalState(Instances.class, ExternalState.known(new Instances(new TreeMap<>()))));
 
         assertThat(condition(plan, "SpecAccepted").message()).contains(message);
-        assertThat(plan.steps())
+        assertThat(flatten(plan.steps()).toList())
                 .anyMatch(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
                 .noneMatch(step -> step instanceof Step.Apply it && it.object() instanceof V1PersistentVolumeClaim);
     }
@@ -118,7 +145,7 @@ class PostgresReconcilerTest {
         for (String name : List.of("my.db", "1db")) {
             var meta = new Meta("default", name, "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
-            var plan = new PostgresReconciler()
+            var plan = new PostgresReconciler(true)
                     .reconcile(Observed.of(PostgresCluster.WHOLE, resource).build());
             assertThat(plan.steps()).isEmpty();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");
@@ -142,7 +169,7 @@ class PostgresReconcilerTest {
         var accepted = condition(plan, "SpecAccepted");
         assertThat(accepted.status()).isEqualTo(Condition.Status.FALSE);
         assertThat(accepted.message())
-                .contains("parameters.fsync", "parameters.work_mem")
+                .contains("parameters.fsync is managed", "parameters.work_mem has a line break")
                 .doesNotContain("jit");
     }
 }

@@ -7,7 +7,6 @@ import io.operatorlib.postgres.Decision.Nothing;
 import io.operatorlib.postgres.Decision.Reason;
 import io.operatorlib.postgres.Decision.Recreate;
 import io.operatorlib.postgres.InstanceState.Role;
-import io.operatorlib.postgres.PodTemplate.Change;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -74,14 +73,6 @@ class RolloutTest {
         cluster.spec(ClusterFixture.image("postgres:15.9"));
         assertThat(cluster.decide().move()).isEqualTo(new ChangeImage("db-1"));
         assertThat(cluster.decide().reason()).isEqualTo(Reason.BOOTSTRAPPING);
-    }
-
-    @Test
-    void aNewPodGetsATemplateWithWhichInstancesRun() {
-        var serving = new PodState(OLD, Change.IMAGE, false, false, true, "");
-        var stuck = new PodState(NEW, Change.NONE, false, false, false, PULL);
-        assertThat(PodState.ofNewPod(List.of(serving, stuck), NEW)).isEqualTo(OLD);
-        assertThat(PodState.ofNewPod(List.of(serving), NEW)).isEqualTo(NEW);
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.operatorlib.leader.Leadership;
 import io.operatorlib.postgres.Designation;
 import io.operatorlib.postgres.InstanceState;
 import io.operatorlib.postgres.InstanceState.Data;
-import io.operatorlib.postgres.InstanceState.Role;
 import io.operatorlib.postgres.PostgresCluster;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
@@ -47,6 +46,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A replica is promoted only by the designation that chose it, and only if no other instance has held the Lease since.
  *   <li>Data that a primary wrote in an earlier epoch is never started as a primary's again.
  *   <li>Data is created only if the designation has no system identifier yet.
+ *   <li>Data is overwritten only while a primary can be followed, and never if it belongs to another cluster.
  * </ul>
  */
 public final class Instance implements Agent {
@@ -71,9 +71,13 @@ public final class Instance implements Agent {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
+    private static final String FOREIGN_DATA =
+            "its volume has the data of another cluster: to discard that data, delete the claim and the pod";
+
     private final Identity identity;
     private final Scheduler scheduler;
     private final Server server;
+    private final Reporter reporter;
     private final AgentConfig<Designation> config;
     private final LeaderLatch latch;
     private final Elector elector;
@@ -89,8 +93,8 @@ public final class Instance implements Agent {
     private long notBefore;
     private long lastStreaming;
     private boolean rewound;
+    private boolean rewindFailed;
     private boolean startedInVain;
-    private Data data = Data.NONE;
 
     /**
      * Starts to compete for the Lease.
@@ -107,6 +111,7 @@ public final class Instance implements Agent {
         this.identity = identity;
         this.scheduler = environment.scheduler();
         this.server = server;
+        this.reporter = new Reporter(identity, server, scheduler);
         this.wake = scheduler.gate();
         this.lastStart = scheduler.nanoTime() - RECOVERY.toNanos();
         this.notBefore = scheduler.nanoTime();
@@ -158,7 +163,7 @@ public final class Instance implements Agent {
                 if (scheduler.nanoTime() - notBefore >= 0 || ending || writable()) {
                     step(designation);
                 }
-                updateState(designation);
+                state = reporter.report(designation, elector.status(), fit, problem);
             } catch (IOException e) {
                 problem = String.valueOf(e.getMessage());
                 LOG.warn("a step failed and is tried again problem=\"{}\"", problem);
@@ -198,7 +203,7 @@ public final class Instance implements Agent {
             server.admitWhile(Server.SHUT);
             server.stop(latch.held().map(Leadership::leads).orElse(true));
             latch.release();
-        } else if (designation != null && (term == null || !fit)) {
+        } else if (designation != null && (term == null || !fit) && !hasForeignData(designation)) {
             follow(designation);
         }
     }
@@ -208,6 +213,9 @@ public final class Instance implements Agent {
         ElectionStatus election = elector.status();
         if (term == null && !election.problem().isEmpty()) {
             return "it cannot read the Lease";
+        }
+        if (hasForeignData(designation)) {
+            return FOREIGN_DATA;
         }
         if (!designated(designation) || scheduler.nanoTime() - lastStart > RECOVERY.toNanos()) {
             failures = 0;
@@ -229,6 +237,19 @@ public final class Instance implements Agent {
         return failures < MAX_STARTS ? "" : "PostgreSQL does not start";
     }
 
+    private boolean hasForeignData(Designation designation) {
+        String system = server.system();
+        return !system.isEmpty() && !designation.system().isEmpty() && !system.equals(designation.system());
+    }
+
+    private boolean configure(Designation designation, String upstream) throws IOException, InterruptedException {
+        boolean changed = server.configure(designation, upstream);
+        if (changed) {
+            reporter.checkClientsAgain();
+        }
+        return changed;
+    }
+
     // ---- as the primary ----
 
     private void lead(Designation designation, Leadership term) throws IOException, InterruptedException {
@@ -242,7 +263,7 @@ public final class Instance implements Agent {
             server.initialise(designation);
         }
         server.epoch(designation.epoch());
-        server.configure(designation, "");
+        configure(designation, "");
         if (!server.running()) {
             if (scheduler.nanoTime() - lastStart >= BETWEEN_STARTS.toNanos()) {
                 lastStart = scheduler.nanoTime();
@@ -287,6 +308,8 @@ public final class Instance implements Agent {
         boolean noPrimary = designation.primary().isEmpty() || designated(designation);
         String upstream =
                 noPrimary ? "" : PostgresCluster.host(designation.primary(), identity.cluster(), identity.namespace());
+        // a frozen primary neither sends more data nor closes its connections
+        server.transferWhile(() -> config.latest().orElse(designation).primary().equals(designation.primary()));
         if (server.empty()) {
             if (!designation.system().isEmpty() && !upstream.isEmpty()) {
                 LOG.info("copying the primary's data from={}", upstream);
@@ -302,8 +325,12 @@ public final class Instance implements Agent {
             }
             return;
         }
+        if (rewindFailed && !server.running() && followable(upstream)) {
+            rejoin(upstream); // PostgreSQL does not start on data that was half rewound
+            return;
+        }
         if (!upstream.isEmpty() || !server.running()) {
-            if (server.configure(designation, upstream) || !server.running()) {
+            if (configure(designation, upstream) || !server.running()) {
                 lastStreaming = scheduler.nanoTime();
             }
             if (!server.running()) {
@@ -321,6 +348,7 @@ public final class Instance implements Agent {
         if (now != null && now.streaming()) {
             problem = "";
             rewound = false;
+            rewindFailed = false;
             lastStreaming = scheduler.nanoTime();
             if (now.pendingRestart() && restarts(designation)) {
                 server.stop(true);
@@ -340,53 +368,23 @@ public final class Instance implements Agent {
         return !upstream.isEmpty() && server.followable(upstream);
     }
 
+    /**
+     * Rewinds the data, or discards it if that was tried before. The caller has just found the primary: a rewind also fails if
+     * the primary is lost, and then this data may be the best that is left.
+     */
     private void rejoin(String upstream) throws IOException, InterruptedException {
         server.admitWhile(Server.SHUT);
-        if (!rewound) {
-            rewound = true;
-            try {
-                LOG.info("rewinding the data to={}", upstream);
-                server.rewind(upstream);
-                return;
-            } catch (IOException e) {
-                LOG.warn("the data cannot be rewound: copying it again problem=\"{}\"", e.getMessage());
-            }
+        if (rewound) {
+            LOG.warn("the data cannot be rewound: copying it again");
+            server.discard();
+            rewound = false;
+            rewindFailed = false;
+            return;
         }
-        rewound = false;
-        server.discard();
-    }
-
-    // ---- reporting the state ----
-
-    /** Checks first whether the Lease is free: then the log that is received by now contains every acknowledged write. */
-    private void updateState(@Nullable Designation designation) throws InterruptedException {
-        ElectionStatus election = elector.status();
-        Data now = server.look().orElse(null);
-        boolean empty = server.empty();
-        data = now != null ? now : empty ? Data.NONE : data.stopped();
-        boolean pending = !server.configured() || (now != null && now.pendingRestart());
-        Role roleIfStopped = empty ? Role.EMPTY : server.standby() ? Role.STOPPED : Role.FORMER;
-        state = new InstanceState(
-                identity.name(),
-                now == null ? roleIfStopped : now.recovering() ? Role.REPLICA : Role.PRIMARY,
-                empty ? data : with(data, pending),
-                election.free() && election.problem().isEmpty(),
-                election.term(),
-                designation == null ? 0 : designation.revision(),
-                server.epoch(),
-                fit,
-                server.refusal().isEmpty() ? problem : server.refusal());
-    }
-
-    private static Data with(Data data, boolean pendingRestart) {
-        return new Data(
-                data.recovering(),
-                data.system(),
-                data.timeline(),
-                data.received(),
-                data.told(),
-                data.streaming(),
-                pendingRestart,
-                data.synchronous());
+        LOG.info("rewinding the data to={}", upstream);
+        rewound = true;
+        rewindFailed = true;
+        server.rewind(upstream);
+        rewindFailed = false;
     }
 }

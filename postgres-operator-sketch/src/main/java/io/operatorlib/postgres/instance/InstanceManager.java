@@ -26,6 +26,12 @@ public final class InstanceManager {
                         Identity.text(environment, "REPLICATION_PASSWORD")),
                 ports.scheduler());
         var at = new InetSocketAddress(address, PostgresCluster.STATE_PORT);
-        Agents.run(new Instance(me, ports, server), me.name(), at, ports.scheduler());
+        var instance = new Instance(me, ports, server);
+        String token = environment.get("AGENT_TOKEN");
+        if (token == null) {
+            Agents.run(instance, me.name(), at, ports.scheduler()); // an operator without tokens has created this pod
+        } else {
+            Agents.run(instance, me.name(), at, ports.scheduler(), token);
+        }
     }
 }

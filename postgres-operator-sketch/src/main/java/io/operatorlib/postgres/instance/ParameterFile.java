@@ -21,11 +21,6 @@ final class ParameterFile {
     private String refused = "";
     private String refusal = "";
 
-    /** Runs a program that ends at once, and returns what it prints, errors included. */
-    interface Programs {
-        String output(String command) throws IOException;
-    }
-
     /** @param folder the folder with the folder of the data */
     ParameterFile(Path data, Path folder, Programs programs) {
         this.file = data.resolve(NAME);

@@ -10,8 +10,8 @@ import io.operatorlib.postgres.PostgresCluster;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnixDomainSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,7 +19,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,20 @@ import org.slf4j.LoggerFactory;
 final class Postgres implements Server {
     private static final Logger LOG = LoggerFactory.getLogger(Postgres.class);
 
-    /** Enough for a base backup of the amounts of data that this example is tested with. */
-    private static final long PROGRAM_SECONDS = 600;
+    /** The agent's own session must work with any parameters of users, and must not wait for a replica. */
+    private static final String SESSION_OPTIONS = "-c statement_timeout=5s -c synchronous_commit=local"
+            + " -c default_transaction_read_only=off -c session_preload_libraries= -c local_preload_libraries=";
+
+    /**
+     * Only the agent can reach the socket, so it needs no password that a user could change. The fencing proxy connects from
+     * the pod's own address. Other pods can only replicate.
+     */
+    private static final String ACCESS = """
+            local all all trust
+            host all all samehost scram-sha-256
+            host postgres replicator all scram-sha-256
+            host replication replicator all scram-sha-256
+            """;
 
     /** The parameters that all instances share and users cannot set. */
     private static final String SETTINGS = """
@@ -63,10 +74,14 @@ final class Postgres implements Server {
     private final Path run;
     private final Path epochFile;
     private final Path passwords;
+    private final Programs programs;
     private final ParameterFile parameters;
     private final FencingProxy gate;
     private @Nullable Process process;
     private @Nullable Psql psql;
+    private String role = Sql.AGENT;
+    private boolean roleWorks = true;
+    private BooleanSupplier transferNeeded = () -> true;
 
     /**
      * The settings that do not change while the process runs.
@@ -89,18 +104,16 @@ final class Postgres implements Server {
         this.run = settings.folder().resolve("run");
         this.epochFile = settings.folder().resolve("epoch");
         this.passwords = settings.folder().resolve("pgpass");
-        this.parameters = new ParameterFile(data, settings.folder(), this::output);
+        this.programs = new Programs(settings.programs(), passwords);
+        this.parameters = new ParameterFile(data, settings.folder(), programs);
         Files.createDirectories(run);
         deleteLocks(data, run);
         Files.deleteIfExists(passwords);
         Files.createFile(passwords, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(passwords, """
-                *:*:*:postgres:%s
-                *:*:*:replicator:%s
-                """.formatted(settings.superuserPassword(), settings.replicationPassword()));
+        Files.writeString(passwords, "*:*:*:replicator:" + settings.replicationPassword() + "\n");
         this.gate = FencingProxy.listen(
                 new InetSocketAddress(settings.address(), PostgresCluster.CLIENT_PORT),
-                UnixDomainSocketAddress.of(run.resolve(".s.PGSQL." + PostgresCluster.REPLICATION_PORT)),
+                new InetSocketAddress(settings.address(), PostgresCluster.REPLICATION_PORT),
                 scheduler);
     }
 
@@ -128,6 +141,17 @@ final class Postgres implements Server {
     }
 
     @Override
+    public String system() {
+        // the control file begins with the identifier
+        try (var control = Files.newInputStream(data.resolve("global/pg_control"))) {
+            var bytes = ByteBuffer.wrap(control.readNBytes(Long.BYTES)).order(ByteOrder.nativeOrder());
+            return bytes.remaining() < Long.BYTES ? "" : String.valueOf(bytes.getLong());
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
     public long epoch() {
         try {
             return Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile)) : 0;
@@ -150,7 +174,7 @@ final class Postgres implements Server {
         clear();
         Path password = settings.folder().resolve("password");
         Files.writeString(password, settings.superuserPassword());
-        program("initdb -U postgres --auth=scram-sha-256 --data-checksums --encoding=UTF8 --locale=C --pwfile="
+        programs.run("initdb -U postgres --auth=scram-sha-256 --data-checksums --encoding=UTF8 --locale=C --pwfile="
                 + password + " -D " + fresh);
         Files.delete(password);
         Files.writeString(fresh.resolve("postgresql.conf"), "include 'operator.conf'\n");
@@ -161,15 +185,20 @@ final class Postgres implements Server {
     @Override
     public void copy(String host) throws IOException, InterruptedException {
         clear();
-        program("pg_basebackup -X stream -c fast -D " + fresh + " -d " + source(host));
+        programs.runWhile("pg_basebackup -X stream -c fast -D " + fresh + " -d " + source(host), transferNeeded);
         Files.writeString(fresh.resolve("standby.signal"), "");
         Files.move(fresh, data, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void rewind(String host) throws IOException, InterruptedException {
-        program("pg_rewind -D " + data + " --source-server=" + source(host));
+        programs.runWhile("pg_rewind -D " + data + " --source-server=" + source(host), transferNeeded);
         Files.writeString(data.resolve("standby.signal"), "");
+    }
+
+    @Override
+    public void transferWhile(BooleanSupplier needed) {
+        transferNeeded = needed;
     }
 
     @Override
@@ -187,14 +216,15 @@ final class Postgres implements Server {
 
     @Override
     public boolean followable(String host) throws IOException, InterruptedException {
-        try (var there = connect(source(host))) {
+        try (var there = connect(source(host), "-c statement_timeout=5s")) {
             return there.ask(Sql.FOLLOWABLE).equals(Optional.of("t"));
         }
     }
 
+    /** The keepalives end a copy whose network has failed without notice. */
     private static String source(String host) {
         return "postgresql://replicator@" + host + ":" + PostgresCluster.REPLICATION_PORT
-                + "/postgres?connect_timeout=3";
+                + "/postgres?connect_timeout=3&keepalives_idle=10&keepalives_interval=5&keepalives_count=4";
     }
 
     // ---- the process ----
@@ -207,16 +237,14 @@ final class Postgres implements Server {
     @Override
     public void start() throws IOException {
         String written = Files.readString(data.resolve("PG_VERSION")).strip();
-        var version = VERSION.matcher(output("postgres --version"));
+        var version = VERSION.matcher(programs.output("postgres --version"));
         if (version.find() && !version.group(1).equals(written)) {
             throw new IOException(
                     "the image contains PostgreSQL " + version.group(1) + ", and the data is of PostgreSQL " + written
                             + ": set spec.image to an image with PostgreSQL " + written);
         }
-        if (psql != null) {
-            psql.close();
-        }
-        process = begin("postgres -D " + data);
+        closeSession();
+        process = programs.start("postgres -D " + data);
     }
 
     @Override
@@ -224,7 +252,7 @@ final class Postgres implements Server {
         Process running = process;
         if (running != null && running.isAlive()) {
             try {
-                program("pg_ctl stop -w -t 20 -D " + data + " -m " + (orderly ? "fast" : "immediate"));
+                programs.run("pg_ctl stop -w -t 20 -D " + data + " -m " + (orderly ? "fast" : "immediate"));
             } catch (IOException e) {
                 LOG.warn("PostgreSQL did not stop and is killed problem={}", e.getMessage());
                 running.destroyForcibly();
@@ -252,16 +280,10 @@ final class Postgres implements Server {
                         primary_conninfo = '%s&application_name=%s&passfile=%s'
                         primary_slot_name = '%s'
                         """.formatted(source(upstream), settings.name(), passwords, Sql.slot(settings.name())));
-        // the fencing proxy and this program connect through the socket as the same system user: a password tells them
-        // apart
-        boolean access = write("pg_hba.conf", """
-                local all all scram-sha-256
-                host postgres replicator all scram-sha-256
-                host replication replicator all scram-sha-256
-                """);
+        boolean access = write("pg_hba.conf", ACCESS);
         boolean changed = write("operator.conf", text.toString()) || access || others;
         if (changed && running()) {
-            program("pg_ctl reload -D " + data);
+            programs.run("pg_ctl reload -D " + data);
         }
         return changed;
     }
@@ -294,9 +316,9 @@ final class Postgres implements Server {
                 Files.createFile(history);
             }
         }
-        program("pg_ctl promote -w -D " + data);
+        programs.run("pg_ctl promote -w -D " + data);
         // writes the new timeline to the control file soon; no need to wait for it
-        begin("psql -Xqc checkpoint " + here());
+        programs.start("psql -Xqc checkpoint " + here());
     }
 
     @Override
@@ -316,61 +338,65 @@ final class Postgres implements Server {
 
     /** The result of a statement; empty if the server is not running or fails. A server that hangs is killed. */
     private Optional<String> ask(String sql) throws InterruptedException {
-        Process running = process;
-        if (running == null || !running.isAlive()) {
+        if (!running()) {
             return Optional.empty();
         }
         try {
             if (psql == null || !psql.open()) {
-                psql = connect(here());
+                // new data, and that of an earlier release, has no role for the agent yet
+                role = roleWorks ? role : role.equals(Sql.AGENT) ? Sql.SUPERUSER : Sql.AGENT;
+                roleWorks = false;
+                psql = connect(here(), SESSION_OPTIONS);
             }
-            return psql.ask(sql);
+            var answer = psql.ask(sql);
+            roleWorks |= answer.isPresent();
+            return answer;
         } catch (Psql.Hung e) {
-            LOG.warn("PostgreSQL does not answer and is killed");
-            running.destroyForcibly();
+            killHungServer();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private String here() {
-        return "postgresql://postgres@/postgres?host=" + run + "&port=" + PostgresCluster.REPLICATION_PORT;
-    }
-
-    private Psql connect(String connection) throws IOException {
-        // never for clients: if the timeout ends the wait for a replica, PostgreSQL reports the commit as done
-        var environment = Map.of("PGPASSFILE", passwords.toString(), "PGOPTIONS", "-c statement_timeout=5s");
-        return Psql.connect(settings.programs() + "psql", connection, environment, scheduler);
-    }
-
-    /** Starts a program. The command is split at spaces; quotes have no meaning. */
-    private Process begin(String command) throws IOException {
-        return prepare(command).inheritIO().start();
-    }
-
-    private ProcessBuilder prepare(String command) {
-        return Psql.prepare(Map.of("PGPASSFILE", passwords.toString()), (settings.programs() + command).split(" "));
-    }
-
-    /** What a program that ends at once prints, errors included. */
-    private String output(String command) throws IOException {
-        var program = prepare(command).redirectErrorStream(true).start();
-        return new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    }
-
-    private void program(String command) throws IOException, InterruptedException {
-        var program = begin(command);
-        try {
-            if (!program.waitFor(PROGRAM_SECONDS, TimeUnit.SECONDS) || program.exitValue() != 0) {
-                throw new IOException(command.substring(0, command.indexOf(' ')) + " failed");
-            }
-        } finally {
-            program.destroyForcibly();
+    private void killHungServer() throws InterruptedException {
+        LOG.warn("PostgreSQL does not answer and is killed");
+        if (process != null) {
+            process.destroyForcibly().waitFor();
         }
     }
 
+    private void closeSession() {
+        if (psql != null) {
+            psql.close();
+            psql = null;
+        }
+    }
+
+    private String here() {
+        return "postgresql://" + role + "@/postgres?host=" + run + "&port=" + PostgresCluster.REPLICATION_PORT;
+    }
+
+    private Psql connect(String connection, String options) throws IOException {
+        var environment = Map.of("PGPASSFILE", passwords.toString(), "PGOPTIONS", options);
+        return Psql.connect(settings.programs() + "psql", connection, environment, scheduler);
+    }
+
     // ---- its clients ----
+
+    @Override
+    public String tryClient(boolean write) throws IOException, InterruptedException {
+        String ownRole = ask(Sql.AGENT_ROLE).orElse(role);
+        if (!ownRole.equals(role)) {
+            role = ownRole;
+            closeSession();
+        }
+        var error = programs.tryStatement(here(), write ? Sql.EMPTY_WRITE : "select");
+        if (error.isEmpty()) {
+            killHungServer();
+        }
+        return error.orElse("PostgreSQL does not answer");
+    }
 
     @Override
     public void admitWhile(BooleanSupplier holds) {

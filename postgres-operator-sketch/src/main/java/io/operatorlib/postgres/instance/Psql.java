@@ -15,7 +15,7 @@ public final class Psql implements AutoCloseable {
     private static final String END = "--end-of-answer--";
 
     /** A server that does not answer within this time is frozen or hangs. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
@@ -44,10 +44,10 @@ public final class Psql implements AutoCloseable {
         return new Psql(builder.redirectError(ProcessBuilder.Redirect.DISCARD).start(), scheduler);
     }
 
-    /** Prepares any program of PostgreSQL. It does not inherit the passwords of the instance manager. */
+    /** Prepares any program of PostgreSQL. It does not inherit the passwords and the token of the instance manager. */
     static ProcessBuilder prepare(Map<String, String> environment, String... command) {
         var builder = new ProcessBuilder(command);
-        builder.environment().keySet().removeIf(name -> name.endsWith("_PASSWORD"));
+        builder.environment().keySet().removeIf(name -> name.endsWith("_PASSWORD") || name.endsWith("_TOKEN"));
         builder.environment().putAll(environment);
         return builder;
     }

@@ -25,6 +25,11 @@ public interface Server {
     /** Tells whether the data is a replica's; if not, a primary has written it. */
     boolean standby();
 
+    /** PostgreSQL's identifier of the data, also while PostgreSQL is stopped; empty if unknown. */
+    default String system() {
+        return "";
+    }
+
     /** The epoch in which a primary last wrote this data; 0 for never. */
     long epoch();
 
@@ -39,6 +44,9 @@ public interface Server {
 
     /** Rewinds data that has diverged from the primary's to the point where the two part, so that it can stream from there. */
     void rewind(String host) throws IOException, InterruptedException;
+
+    /** Lets a later {@link #copy} or {@link #rewind} fail as soon as this condition no longer holds. */
+    default void transferWhile(BooleanSupplier needed) {}
 
     void discard() throws IOException;
 
@@ -96,6 +104,16 @@ public interface Server {
     void keepFor(List<String> replicas) throws InterruptedException;
 
     // ---- its clients ----
+
+    /**
+     * Opens a new session, as a client would, and returns PostgreSQL's error; empty after a success. A server that does not
+     * answer at all is killed.
+     *
+     * @param write whether the session must also be allowed to write
+     */
+    default String tryClient(boolean write) throws IOException, InterruptedException {
+        return "";
+    }
 
     /** Lets clients connect only while this condition holds. Connections that were opened under another condition end. */
     void admitWhile(BooleanSupplier holds);

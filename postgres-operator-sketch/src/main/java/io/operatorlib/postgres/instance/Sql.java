@@ -29,6 +29,24 @@ final class Sql {
     static final String FOLLOWABLE =
             "select not pg_is_in_recovery() and timeline_id = " + TIMELINE + " from pg_control_checkpoint()";
 
+    /** The role of the agent. It has no password, so only a process in the pod can use it. */
+    static final String AGENT = "operator_agent";
+
+    /** The role of users. The agent uses it until its own role exists. */
+    static final String SUPERUSER = "postgres";
+
+    /** Creates the agent's role on a primary, and returns the role that the agent can use. */
+    static final String AGENT_ROLE = """
+            do $$ begin
+              if not pg_is_in_recovery() and not exists (select from pg_roles where rolname = '%1$s') then
+                create role %1$s login superuser;
+              end if;
+            end $$;
+            select coalesce((select rolname from pg_roles where rolname = '%1$s' and rolcanlogin and rolsuper), '%2$s')""".formatted(AGENT, SUPERUSER);
+
+    /** Fails where clients cannot write, and changes nothing. */
+    static final String EMPTY_WRITE = "set lock_timeout = '2s'; delete from pg_catalog.pg_seclabel where false";
+
     private Sql() {}
 
     /** Creates the read-only user with which replicas copy, stream and rewind. */

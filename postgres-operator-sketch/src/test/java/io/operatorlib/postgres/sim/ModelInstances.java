@@ -23,12 +23,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the instances of the pods, the real ones, each on a server of the model; and the operator's way to them. */
 final class ModelInstances implements ModelContainers.Programs<ModelData> {
     /** A call that is answered, by a process on the same machine. */
     private static final Duration ROUND_TRIP = Duration.ofMillis(3);
+
+    /** The agent in an image with this tag ignores its token. */
+    static final String WITHOUT_TOKENS = "0.2.0";
 
     private final Sim sim;
     private final SimCluster cluster;
@@ -39,6 +43,9 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     private final Map<String, PostgresModel> otherWorlds = new TreeMap<>();
 
     private int started;
+
+    /** Whether a network policy keeps the operator from the agents. */
+    boolean unreachable;
 
     ModelInstances(Sim sim, SimCluster cluster, PostgresModel world) {
         this.sim = sim;
@@ -52,6 +59,17 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
         private @Nullable ModelServer server;
         private @Nullable SimProcess life;
         private boolean done;
+        private String token = "";
+
+        /** Tells whether its agent demands a token. */
+        boolean signs() {
+            return !token.isEmpty();
+        }
+
+        /** From now on it answers like a stranger at its address, who has no token. */
+        void dropToken() {
+            token = "";
+        }
 
         ModelServer server() {
             return Objects.requireNonNull(server);
@@ -109,6 +127,9 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     public ModelContainers.Program start(ModelContainers.Start<ModelData> start) {
         var me = Identity.read(start.container().environment());
         var running = new Running();
+        if (!start.container().image().contains(WITHOUT_TOKENS)) {
+            running.token = start.container().environment().getOrDefault("AGENT_TOKEN", "");
+        }
         var data = start.folders().apply("/var/lib/postgresql");
         var account = Caller.serviceAccount(me.namespace(), me.cluster() + "-instance");
         running.life = sim.part(
@@ -151,14 +172,14 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
                 : spec.get("holderIdentity").getAsString();
     }
 
-    /** The operator's way to the instances. */
-    Asking asking(SimPorts ports) {
-        return (addresses, revision) -> {
+    /** The operator's way to the instances, for a token that is empty for none. An agent answers only with its own token. */
+    Function<String, Asking> asking(SimPorts ports) {
+        return token -> (addresses, revision) -> {
             ports.scheduler().sleep(ROUND_TRIP);
             return ports.call("asks " + addresses.keySet(), () -> {
                 var answers = new TreeMap<String, InstanceState>();
                 addresses.forEach((name, address) -> Optional.ofNullable(byAddress.get(address))
-                        .filter(Running::answers)
+                        .filter(running -> !unreachable && running.answers() && running.token.equals(token))
                         .map(running -> running.instance)
                         .flatMap(instance -> instance.state(revision))
                         .filter(state -> state.name().equals(name))

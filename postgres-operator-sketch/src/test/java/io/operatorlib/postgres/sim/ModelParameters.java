@@ -11,6 +11,12 @@ final class ModelParameters {
     /** A value that PostgreSQL refuses for any parameter. */
     static final String REFUSED = "nonsense";
 
+    /** A parameter that needs no restart, and a value of it with which every new session fails. */
+    static final Map<String, String> MISSING_LIBRARY = Map.of("session_preload_libraries", "auto_explian");
+
+    /** A parameter with which sessions cannot write. */
+    static final Map<String, String> READ_ONLY = Map.of("default_transaction_read_only", "on");
+
     private boolean configured = true;
     private String refusal = "";
 
@@ -31,6 +37,15 @@ final class ModelParameters {
 
     String refusal() {
         return refusal;
+    }
+
+    /** The error that a new client gets with these parameters; empty for none. */
+    static String clientError(Map<String, String> parameters, boolean write) {
+        if (parameters.entrySet().containsAll(MISSING_LIBRARY.entrySet())) {
+            return "FATAL: could not access file \"auto_explian\"";
+        }
+        boolean readOnly = write && parameters.entrySet().containsAll(READ_ONLY.entrySet());
+        return readOnly ? "ERROR: cannot execute DELETE in a read-only transaction" : "";
     }
 
     static boolean letStart(ModelData.Files files) {

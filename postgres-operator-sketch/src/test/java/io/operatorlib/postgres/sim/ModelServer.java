@@ -32,6 +32,9 @@ final class ModelServer implements Server {
     /** How long a replica replays its own log after a start. */
     private static final Duration REPLAYS = Duration.ofMillis(300);
 
+    /** How long a new session is waited for. */
+    private static final Duration GIVES_UP = Duration.ofSeconds(10);
+
     private static final long RECORD = 256;
 
     final String name;
@@ -45,6 +48,11 @@ final class ModelServer implements Server {
     /** Whether its processes stand still. */
     boolean still;
 
+    /** Whether only the process that accepts connections stands still. */
+    boolean postmasterHangs;
+
+    private BooleanSupplier transferNeeded = () -> true;
+    private boolean copying;
     private boolean started;
     private boolean recovering;
     private long upAt;
@@ -84,7 +92,15 @@ final class ModelServer implements Server {
 
     /** Whether a client's write would be taken now. */
     boolean writable() {
-        return up() && !recovering && admits();
+        return up()
+                && !recovering
+                && admits()
+                && !postmasterHangs
+                && ModelParameters.clientError(parameters(), true).isEmpty();
+    }
+
+    boolean copying() {
+        return copying;
     }
 
     boolean alive() {
@@ -150,6 +166,11 @@ final class ModelServer implements Server {
     }
 
     @Override
+    public String system() {
+        return data.files == null ? "" : data.files.system;
+    }
+
+    @Override
     public long epoch() {
         return data.epoch;
     }
@@ -172,7 +193,14 @@ final class ModelServer implements Server {
 
     @Override
     public void copy(String host) throws IOException, InterruptedException {
+        var from = world.reach(name, host);
+        copying = from.isPresent();
         effects.pause(COPIES);
+        // a frozen server keeps its connections open
+        while (from.filter(source -> source.still && source.alive()).isPresent() && transferNeeded.getAsBoolean()) {
+            effects.pause(COPIES);
+        }
+        copying = false;
         effects.run("copies " + host, () -> {
             ModelData.Files source = source(host);
             data.files = new ModelData.Files(source.system, source.log, true);
@@ -212,6 +240,11 @@ final class ModelServer implements Server {
             });
         }
         effects.run("is to follow", () -> mine.standby = true);
+    }
+
+    @Override
+    public void transferWhile(BooleanSupplier needed) {
+        transferNeeded = needed;
     }
 
     @Override
@@ -335,7 +368,7 @@ final class ModelServer implements Server {
                     files().system,
                     log().timeline(),
                     replaying() ? 0 : log().end(),
-                    recovering ? toldEnd : 0,
+                    recovering && connected ? toldEnd : 0,
                     recovering && connected,
                     pending,
                     settings.told().synchronousNames()));
@@ -360,6 +393,18 @@ final class ModelServer implements Server {
     }
 
     // ---- its clients ----
+
+    @Override
+    public String tryClient(boolean write) throws InterruptedException {
+        if (postmasterHangs) {
+            effects.pause(GIVES_UP);
+            world.ended(this);
+            started = false;
+            postmasterHangs = false;
+            return "PostgreSQL does not answer";
+        }
+        return up() ? ModelParameters.clientError(parameters(), write) : "FATAL: the database system is starting up";
+    }
 
     @Override
     public void admitWhile(BooleanSupplier holds) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 
@@ -37,6 +38,48 @@ class RealServerIT extends ServerContract {
         assertThatThrownBy(first::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("data is of PostgreSQL 9");
+    }
+
+    @Test
+    void theAgentHasItsOwnRoleWhichNoClientCanUseAndNoChangeOfTheSuperuserLocksOut() throws Exception {
+        var first = primary();
+        var testbed = (RealTestbed) testbed();
+        assertThat(first.tryClient(true)).isEmpty();
+        assertThat(testbed.ask("db-1", "select rolpassword is null from pg_authid where rolname = 'operator_agent'"))
+                .contains("t");
+        assertThat(testbed.ask("db-1", "alter user postgres nologin password 'another'"))
+                .isPresent();
+
+        first.stop(true);
+        first.start();
+
+        awaits(first, look -> !look.recovering());
+        assertThat(first.tryClient(true)).isEmpty();
+    }
+
+    @Test
+    void aClientNeedsThePassword() throws Exception {
+        primary();
+        var testbed = (RealTestbed) testbed();
+        assertThat(testbed.ask("db-1", "alter user postgres password 'another'"))
+                .isPresent();
+
+        assertThat(testbed.ask("db-1", "select 1")).isEmpty();
+    }
+
+    @Test
+    void aCopyFromAFrozenServerEndsWhenItIsNoLongerNeededAndTheServerIsKilled() throws Exception {
+        var first = primary();
+        var second = testbed().server("db-2");
+        Command.signal(
+                "STOP",
+                Files.readAllLines(folder.resolve("db-1/data/postmaster.pid")).get(0));
+        second.transferWhile(() -> false);
+
+        assertThatThrownBy(() -> second.copy(testbed().host("db-1"))).hasMessageContaining("the primary has changed");
+        assertThat(second.empty()).isTrue();
+        assertThat(first.tryClient(true)).isEqualTo("PostgreSQL does not answer");
+        assertThat(first.running()).isFalse();
     }
 
     /** The model keeps the whole log, so this is about real slots only. */

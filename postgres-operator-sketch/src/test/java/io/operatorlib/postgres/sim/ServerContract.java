@@ -101,7 +101,7 @@ abstract class ServerContract {
         }
     }
 
-    private void awaits(Server server, Predicate<Data> what) {
+    final void awaits(Server server, Predicate<Data> what) {
         testbed().await("a server is as awaited", () -> {
             try {
                 return server.look().filter(what).isPresent();
@@ -141,6 +141,7 @@ abstract class ServerContract {
         Server again = testbed().server("db-1");
         assertThat(again.running()).isFalse();
         assertThat(again.look()).isEmpty();
+        assertThat(again.system()).isEqualTo(system);
         again.start();
         awaits(again, look -> !look.recovering() && look.system().equals(system));
         again.admitWhile(Server.OPEN);
@@ -374,6 +375,24 @@ abstract class ServerContract {
     }
 
     // ---- clients ----
+
+    @Test
+    void aNewSessionFailsWithParametersThatTheAgentsOwnSessionIgnores() throws Exception {
+        Server first = primary();
+        assertThat(first.tryClient(true)).isEmpty();
+        first.configure(turn("db-1", ModelParameters.READ_ONLY), "");
+        assertThat(first.tryClient(false)).isEmpty();
+        assertThat(first.tryClient(true)).startsWith("ERROR: cannot execute DELETE in a read-only transaction");
+
+        first.configure(turn("db-1", ModelParameters.MISSING_LIBRARY), "");
+        first.stop(true);
+        first.start();
+        awaits(first, look -> !look.recovering());
+        assertThat(first.tryClient(false)).startsWith("FATAL: could not access file \"auto_explian\"");
+
+        first.configure(turn("db-1", Map.of()), "");
+        assertThat(first.tryClient(true)).isEmpty();
+    }
 
     @Test
     void clientsPassOnlyWhileTheConditionHolds() throws Exception {

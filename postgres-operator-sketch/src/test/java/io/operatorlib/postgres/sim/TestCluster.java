@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Defaults;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
-import io.operatorlib.postgres.BothVersions;
+import io.operatorlib.postgres.Operators;
 import io.operatorlib.postgres.PostgresOperator;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.InstallManifestRbac;
@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * A simulated cluster with the PostgreSQL operator, a kubelet, and instances on the model of PostgreSQL; the rules that
@@ -68,9 +69,22 @@ final class TestCluster {
         this(
                 sim,
                 role,
-                (cluster, instances) -> cluster.operator(ports -> PostgresOperator.create(instances.asking(ports))
-                        .defaults(Defaults.V0_3)
-                        .start(ports.environment())));
+                (cluster, instances) -> cluster.operator(
+                        ports -> Operators.create(instances.asking(ports)).start(ports.environment())));
+    }
+
+    /** A cluster whose operator gives its agents no token, like that of 0.2.0, until {@code tokens} holds at its next start. */
+    static TestCluster upgrading(Sim sim, InstallManifestRbac role, BooleanSupplier tokens) {
+        return new TestCluster(
+                sim,
+                role,
+                (cluster, instances) -> cluster.operator(ports -> {
+                    var asking = instances.asking(ports);
+                    var operator = tokens.getAsBoolean()
+                            ? Operators.create(asking)
+                            : PostgresOperator.create(asking.apply("")).defaults(Defaults.V0_3);
+                    operator.start(ports.environment());
+                }));
     }
 
     /** A cluster with two replicas of the operator. */
@@ -79,8 +93,7 @@ final class TestCluster {
         return new TestCluster(
                 sim,
                 role,
-                (cluster, instances) -> cluster.replicas(ports -> PostgresOperator.create(instances.asking(ports))
-                        .defaults(Defaults.V0_3)
+                (cluster, instances) -> cluster.replicas(ports -> Operators.create(instances.asking(ports))
                         .leaderElection(election.identity(ports.incarnation()))
                         .start(ports.environment())));
     }
@@ -88,9 +101,9 @@ final class TestCluster {
     /** A cluster whose API server converts between the versions of the resource. */
     static TestCluster converting(Sim sim, InstallManifestRbac role) {
         return new TestCluster(sim, role, (cluster, instances) -> {
-            cluster.server().webhooks(BothVersions.webhooks());
+            cluster.server().webhooks(Operators.webhooks());
             cluster.operator(
-                    ports -> BothVersions.operator(instances.asking(ports)).start(ports.environment()));
+                    ports -> Operators.withBothVersions(instances.asking(ports)).start(ports.environment()));
         });
     }
 
@@ -135,6 +148,10 @@ final class TestCluster {
         return cluster;
     }
 
+    ModelInstances instances() {
+        return instances;
+    }
+
     PostgresModel world() {
         return world;
     }
@@ -157,9 +174,13 @@ final class TestCluster {
 
     /** Creates a cluster whose data is on volumes, and whose commits wait for a replica. */
     void createOnVolumes(int size) {
+        createOnVolumes(size, true);
+    }
+
+    void createOnVolumes(int size, boolean synchronous) {
         ModelVolumes.provide(cluster, containers);
         storage = ", \"storage\": {\"size\": \"1Gi\"}";
-        create(size, true);
+        create(size, synchronous);
     }
 
     void edit(String spec) {
@@ -223,6 +244,35 @@ final class TestCluster {
         changeImage("postgres:15.9");
     }
 
+    /** A condition as {@code STATUS REASON: MESSAGE}; empty if there is none. */
+    String condition(String type) {
+        return status().stream()
+                .flatMap(status -> Json.objects(status, "conditions").stream())
+                .filter(found -> Json.text(found, "type").equals(type))
+                .map(found -> Json.text(found, "status") + " " + Json.text(found, "reason") + ": "
+                        + Json.text(found, "message"))
+                .findFirst()
+                .orElse("");
+    }
+
+    void awaitCondition(String type, String pattern) {
+        sim.eventually(CONVERGED, type + " is " + pattern, () -> condition(type).matches(pattern + ".*"));
+    }
+
+    /** A client that connects through the Service of the primary gets a commit acknowledged within a minute. */
+    void commits() {
+        int writes = world.writes();
+        sim.eventually(
+                Duration.ofMinutes(1),
+                "a client commits",
+                () -> world.primary()
+                                .flatMap(primary -> cluster.get(PODS + "/" + primary.name))
+                                .filter(pod -> Json.text(pod, "metadata", "labels", "postgres.operatorlib.io/role")
+                                        .equals("primary"))
+                                .isPresent()
+                        && world.writes() > writes);
+    }
+
     private Optional<JsonObject> status() {
         return cluster.get(CLUSTERS + "/" + NAME).map(found -> found.getAsJsonObject("status"));
     }
@@ -250,11 +300,11 @@ final class TestCluster {
         edit("{\"parameters\":{\"" + name + "\":\"" + value + "\"}}");
     }
 
-    private ModelServer primary() {
+    ModelServer primary() {
         return world.primary().orElseThrow();
     }
 
-    private ModelInstances.Running running(String name) {
+    ModelInstances.Running running(String name) {
         return instances.named(name).orElseThrow();
     }
 
@@ -390,7 +440,7 @@ final class TestCluster {
                 .isPresent();
     }
 
-    private Set<String> names() {
+    Set<String> names() {
         var names = new TreeSet<String>();
         cluster.list(PODS).forEach(pod -> names.add(name(pod)));
         return names;

@@ -1,6 +1,6 @@
 package io.operatorlib.postgres.sim;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
@@ -10,8 +10,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults that this example has, as the ready-made user actions find them. When a fault is repaired, expect its run to pass. */
-class KnownFaultsNightly {
+/** The ready-made user actions of the test kit, on a cluster with volumes. */
+class PostgresUserActionsNightly {
     @TempDir
     Path folder;
 
@@ -29,31 +29,30 @@ class KnownFaultsNightly {
         for (UserAction other : UserAction.values()) {
             scenario = other == only ? scenario : scenario.withoutUserAction(other, "not the subject");
         }
-        Chaos.of(1).every(100).into(folder).userActions(scenario);
+        var report = Chaos.of(1).every(100).into(folder).userActions(scenario);
+        System.out.println(report.table());
+        assertThat(report.table()).contains("\n" + only + ": ");
     }
 
     @Test
-    void aLostDesignationBootstrapsAgain() {
+    void eachChildMayBeDeletedWhenTheFirstInstanceIsNoMemberAnyMore() {
         var scenario = twoInstances()
                 .destructiveEdit("switch over", TestCluster::switchOver)
                 .destructiveEdit("shrink", cluster -> cluster.resize(1));
-        assertThatThrownBy(() -> run(UserAction.DELETED_CHILD, scenario))
-                .hasMessageContaining(
-                        "created persistentvolumeclaims default/db-1 because configmaps default/db-designation was lost");
+        run(UserAction.DELETED_CHILD, scenario);
     }
 
     @Test
-    void aRefusedLabelStopsTheFailover() {
+    void aRefusedLabelStopsNoFailover() {
         var scenario = twoInstances()
                 .edit("label", cluster -> cluster.edit("{\"pod\":{\"labels\":{\"chart\":\"pg-1.2.3\"}}}"));
-        assertThatThrownBy(() -> run(UserAction.REFUSED_EDIT, scenario))
-                .hasMessageContaining("pods default/db-1 is lost and not replaced");
+        run(UserAction.REFUSED_EDIT, scenario);
     }
 
     @Test
-    void aReplicaIsDeletedForAPodThatIsRefused() {
-        var scenario = twoInstances().destructiveEdit("more memory", cluster -> cluster.changePods("2Gi"));
-        assertThatThrownBy(() -> run(UserAction.REFUSED_EDIT, scenario))
-                .hasMessageContaining("deleted pods default/db-2, although its successor is refused");
+    void noReplicaIsDeletedForAPodThatIsRefused() {
+        run(
+                UserAction.REFUSED_EDIT,
+                twoInstances().destructiveEdit("more memory", cluster -> cluster.changePods("2Gi")));
     }
 }

@@ -1,0 +1,111 @@
+package io.operatorlib.postgres;
+
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
+import io.operatorlib.Plan;
+import io.operatorlib.postgres.PodTemplate.Change;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Plans the pods of instances that have none. A lost pod returns with a template that has run, and not with that of the spec:
+ * otherwise an edit that Kubernetes refuses would turn each lost pod into an outage. Only the rollout tries a new template.
+ */
+final class NewPods {
+    /** The annotation of a claim with the template for which the rollout has deleted the claim's pod. */
+    private static final String NEXT_TEMPLATE = PostgresCluster.GROUP + "/next-template";
+
+    private final Observed<ClusterSpec, PostgresStatus> seen;
+    private final ClusterView cluster;
+    private final PodTemplate desired;
+
+    NewPods(Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster) {
+        this.seen = seen;
+        this.cluster = cluster;
+        this.desired = PodTemplate.of(seen.spec());
+    }
+
+    /** Creates the pod of an instance, and its claim if the spec asks for storage. */
+    Plan<PostgresStatus> create(Plan<PostgresStatus> plan, String instance) {
+        var former = claim(instance);
+        if (former.filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
+                .isPresent()) {
+            return plan; // the new instance must not start with the data of a volume that is being deleted
+        }
+        // the API server may refuse another size or class for a claim, which would keep the pod from returning
+        var storage = former.isPresent() ? null : seen.spec().storage();
+        return (storage == null ? plan : plan.apply(InstancePod.claim(seen, instance, storage)))
+                .create(InstancePod.pod(seen, instance, chooseTemplate(instance)));
+    }
+
+    /** Stops the plan if the API server would refuse a new member: with {@code synchronous}, commits may wait for it. */
+    Plan<PostgresStatus> tryMember(Plan<PostgresStatus> plan, String instance, Designation next) {
+        var storage = claim(instance).isPresent() ? null : seen.spec().storage();
+        var template =
+                replacesAnother(instance, next) ? desired : findProven(instance).orElse(desired);
+        return (storage == null ? plan : plan.dryRunWithinQuota(InstancePod.claim(seen, instance, storage)))
+                .dryRunWithinQuota(InstancePod.pod(seen, instance, template));
+    }
+
+    /** Deletes a pod, if the API server would accept its successor with the template of the spec. */
+    Plan<PostgresStatus> replace(Plan<PostgresStatus> plan, String instance) {
+        var tried = plan.dryRun(InstancePod.pod(seen, instance, desired));
+        return claim(instance)
+                .map(claim -> annotate(tried, claim, NEXT_TEMPLATE, desired))
+                .orElse(tried)
+                .delete(seen.owned(V1Pod.class, instance).orElseThrow());
+    }
+
+    /** Copies the template of a ready pod to its claim, which outlives the pod. */
+    Plan<PostgresStatus> recordTemplate(Plan<PostgresStatus> plan, String instance, PodState pod) {
+        return claim(instance)
+                .filter(claim -> pod.ready())
+                .map(claim -> annotate(plan, claim, PodTemplate.ANNOTATION, pod.template()))
+                .orElse(plan);
+    }
+
+    private static Plan<PostgresStatus> annotate(
+            Plan<PostgresStatus> plan, V1PersistentVolumeClaim claim, String key, PodTemplate template) {
+        return PodTemplate.read(claim, key).equals(Optional.of(template))
+                ? plan
+                : plan.patch(claim, Map.of("metadata", Map.of("annotations", Map.of(key, template.json()))));
+    }
+
+    private PodTemplate chooseTemplate(String instance) {
+        boolean rolledOut = replacesAnother(instance, cluster.designation())
+                || claim(instance)
+                        .flatMap(claim -> PodTemplate.read(claim, NEXT_TEMPLATE))
+                        .equals(Optional.of(desired));
+        // a new policy may refuse the proven template, and the spec may be the user's answer: then both are tried in
+        // turn
+        boolean provenRefused = seen.lastOutcome() instanceof Outcome.Failed failed
+                && failed.refused()
+                && !failed.dryRun()
+                && failed.concerns("Pod", instance)
+                && failed.times() % 2 == 1;
+        return rolledOut || provenRefused ? desired : findProven(instance).orElse(desired);
+    }
+
+    /** Tells whether an instance has joined in order to take the place of one without a volume. */
+    private boolean replacesAnother(String instance, Designation designation) {
+        return designation.members().indexOf(instance) >= seen.spec().instances()
+                && cluster.pods().values().stream().anyMatch(pod -> pod.change() == Change.INSTANCE);
+    }
+
+    /** The template with which this instance last ran, or else one with which another instance runs. */
+    private Optional<PodTemplate> findProven(String instance) {
+        return claim(instance)
+                .flatMap(claim -> PodTemplate.read(claim, PodTemplate.ANNOTATION))
+                .or(() -> cluster.pods().values().stream()
+                        .filter(PodState::ready)
+                        .min(Comparator.comparing(PodState::change))
+                        .map(PodState::template));
+    }
+
+    private Optional<V1PersistentVolumeClaim> claim(String instance) {
+        return seen.owned(V1PersistentVolumeClaim.class, instance);
+    }
+}

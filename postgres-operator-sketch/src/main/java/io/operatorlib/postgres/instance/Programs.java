@@ -1,0 +1,90 @@
+package io.operatorlib.postgres.instance;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the command-line programs of PostgreSQL. A command is split at spaces; quotes have no meaning.
+ *
+ * @param prefix of each program's name: a folder with a slash at the end, or nothing to search the PATH
+ * @param passwords the file from which the programs read passwords
+ */
+record Programs(String prefix, Path passwords) {
+    /** A program that is no longer needed ends within this time. */
+    private static final Duration CANCEL_CHECK = Duration.ofMillis(200);
+
+    Process start(String command) throws IOException {
+        return prepare(command).inheritIO().start();
+    }
+
+    void run(String command) throws IOException, InterruptedException {
+        runWhile(command, () -> true);
+    }
+
+    /** Runs a program that waits for another instance. It has no time limit, because a copy of much data takes hours. */
+    void runWhile(String command, BooleanSupplier needed) throws IOException, InterruptedException {
+        String name = command.substring(0, command.indexOf(' '));
+        var program = start(command);
+        try {
+            while (!program.waitFor(CANCEL_CHECK.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!needed.getAsBoolean()) {
+                    throw new IOException(name + " was stopped, because the primary has changed");
+                }
+            }
+            if (program.exitValue() != 0) {
+                throw new IOException(name + " failed");
+            }
+        } finally {
+            kill(program);
+        }
+    }
+
+    /** What a program that ends at once prints, errors included. */
+    String output(String command) throws IOException {
+        var program = prepare(command).redirectErrorStream(true).start();
+        return new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    /** Runs a statement in a new session, and returns psql's error: an empty text after a success, nothing after a timeout. */
+    Optional<String> tryStatement(String connection, String sql) throws IOException, InterruptedException {
+        var psql = prepare("psql -Xwqt -d " + connection + " -c", sql)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            if (!psql.waitFor(Psql.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                return Optional.empty();
+            }
+            String error = new String(psql.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return Optional.of(psql.exitValue() == 0 ? "" : error.isEmpty() ? "psql failed" : shorten(error));
+        } finally {
+            kill(psql);
+        }
+    }
+
+    // the path of the socket means nothing to a user
+    private static String shorten(String error) {
+        return error.replaceFirst("^psql: .* failed: ", "").replaceAll("\\s+", " ");
+    }
+
+    // pg_basebackup streams the log in a second process
+    private static void kill(Process program) {
+        if (program.isAlive()) {
+            program.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+        program.destroyForcibly();
+    }
+
+    private ProcessBuilder prepare(String command, String... moreArguments) {
+        var words = new ArrayList<>(List.of((prefix + command).split(" ", -1)));
+        words.addAll(List.of(moreArguments));
+        return Psql.prepare(Map.of("PGPASSFILE", passwords.toString()), words.toArray(String[]::new));
+    }
+}

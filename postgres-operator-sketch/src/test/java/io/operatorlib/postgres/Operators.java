@@ -1,0 +1,37 @@
+package io.operatorlib.postgres;
+
+import io.operatorlib.Defaults;
+import io.operatorlib.Operator;
+import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.crd.ConversionWebhook;
+import io.operatorlib.testing.apiserver.Webhooks;
+import java.util.List;
+import java.util.function.Function;
+
+/** The operator as {@link PostgresOperator#main} builds it, with tokens, for the tests of other packages. */
+public final class Operators {
+    private Operators() {}
+
+    /** @param instances returns the client for a token, which is empty for none */
+    public static Operator create(Function<String, Asking> instances) {
+        return PostgresOperator.create(poller(instances)).defaults(Defaults.V0_3);
+    }
+
+    private static InstancePoller poller(Function<String, Asking> instances) {
+        return new InstancePoller(instances.apply(""), instances);
+    }
+
+    /** With both versions of the resource; the API server calls the conversion within this JVM. */
+    public static Operator withBothVersions(Function<String, Asking> instances) {
+        return Operator.named("postgres-operator")
+                .defaults(Defaults.V0_3)
+                .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
+                .controller(PostgresOperator.controller(poller(instances)));
+    }
+
+    /** The conversion webhook. */
+    public static Webhooks webhooks() {
+        var reviews = ConversionReviews.of(List.of(PostgresCluster.WHOLE_CONVERSION));
+        return (config, review) -> reviews.answer(review);
+    }
+}

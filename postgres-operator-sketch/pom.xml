@@ -100,9 +100,9 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <!-- the same Java runtime and C libraries as in the etcd operator's image -->
+                  <!-- the Java runtime and C libraries of the etcd operator's image, with the HTTP client that polls the agents -->
                   <executable>${project.basedir}/../etcd-operator/src/image/runtime</executable>
-                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture}</commandlineArgs>
+                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture} java.net.http</commandlineArgs>
                 </configuration>
               </execution>
               <execution>

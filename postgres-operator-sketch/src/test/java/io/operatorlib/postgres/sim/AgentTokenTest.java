@@ -1,5 +1,6 @@
 package io.operatorlib.postgres.sim;
 
+import testsupport.LargeOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agents sign their replies, and those of an earlier release go on without that until their image changes. */
+@LargeOnly
 class AgentTokenTest {
     private static final String FORMER_IMAGE = "postgres:" + ModelInstances.WITHOUT_TOKENS;
 

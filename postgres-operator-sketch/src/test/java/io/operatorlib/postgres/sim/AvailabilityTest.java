@@ -1,5 +1,6 @@
 package io.operatorlib.postgres.sim;
 
+import testsupport.LargeOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** {@code Ready} tells what a new client gets, and a client gets a primary whenever there can be one. */
+@LargeOnly
 class AvailabilityTest {
     private final Sim sim = Sim.seeded(1);
     private final TestCluster cluster = new TestCluster(sim, TestCluster.shippedRole());

@@ -1,5 +1,7 @@
 package io.operatorlib.postgres.sim;
 
+import testsupport.ShortCase;
+import testsupport.LargeOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
@@ -11,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator does not know, it does not take for absent. The model fails a test if data is created twice. */
+@LargeOnly
 class DataSafetyTest {
     private static final String DESIGNATION = "/api/v1/namespaces/default/configmaps/db-designation";
     private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
@@ -55,6 +58,7 @@ class DataSafetyTest {
     }
 
     @Test
+    @ShortCase
     void aReplicaThatWasCutOffWhileTheOperatorWasAwayIsPromotedOnlyWhenAUserAcceptsTheLoss() {
         createTwoAsynchronousInstances();
         cluster.world().cut("db-1", "db-2");

@@ -29,7 +29,7 @@ class PostgresUserActionsNightly {
         for (UserAction other : UserAction.values()) {
             scenario = other == only ? scenario : scenario.withoutUserAction(other, "not the subject");
         }
-        var report = Chaos.of(1).every(100).into(folder).userActions(scenario);
+        var report = Chaos.of(1).every(1).into(folder).userActions(scenario);
         System.out.println(report.table());
         assertThat(report.table()).contains("\n" + only + ": ");
     }

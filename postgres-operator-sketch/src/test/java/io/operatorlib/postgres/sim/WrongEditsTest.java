@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.Sampled;
-import testsupport.Samples;
+import testsupport.LargeOnly;
 
 /**
  * A user makes a wrong edit, the primary's pod is lost, and the user reverts the edit. The model's clients judge: no commit is
  * lost, and {@code Ready} agrees with them.
  */
-@Sampled
+@LargeOnly
 class WrongEditsTest {
     /** Longer than a failover with a Lease of five seconds, and than a new pod. */
     private static final Duration SETTLES = Duration.ofSeconds(15);
@@ -51,16 +50,16 @@ class WrongEditsTest {
 
     @TestFactory
     List<DynamicTest> theRevertLeadsBackToAWholeCluster() {
-        var tests = EDITS.stream()
+        return EDITS.stream()
                 .flatMap(edit -> Stream.of(2, 1)
                         .map(size -> DynamicTest.dynamicTest(edit.wrong() + " of " + size, () -> play(edit, size))))
                 .toList();
-        return Samples.everyNth(5, tests);
     }
 
     private static void play(Edit edit, int size) {
         try (var sim = Sim.seeded(1)) {
             var cluster = new TestCluster(sim, TestCluster.shippedRole());
+            sim.ignoreEffects("*db-* starts*"); // an agent keeps trying to start PostgreSQL with a wrong parameter
             cluster.createOnVolumes(size);
             cluster.converges();
 

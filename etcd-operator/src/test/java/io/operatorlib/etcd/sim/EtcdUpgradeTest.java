@@ -251,6 +251,29 @@ class EtcdUpgradeTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPinnedImageThatWasForgottenIsReportedByASingleMemberUntilItIsCorrected(boolean persistent) {
+        play(EtcdUpgradeTest::cluster, cluster -> {
+            cluster.version("3.6.16").editSpec("image", "\"mirror/etcd:v3.6.16\"");
+            if (persistent) {
+                cluster.withStorage().createOnVolumes(1);
+            } else {
+                cluster.create(1);
+            }
+            cluster.converges(1);
+
+            cluster.version("3.6.20");
+
+            tells(cluster, "Ready", "runs etcd 3.6.16", "should contain 3.6.20");
+            assertThat(cluster.state().condition("Ready")).startsWith("False WrongVersion");
+            assertThat(cluster.state().condition("Available")).startsWith("True");
+            assertThat(message(cluster, "SpecAccepted")).contains("the members differ from the spec");
+            cluster.editSpec("image", "\"mirror/etcd:v3.6.20\"");
+            cluster.converges(1);
+        });
+    }
+
     @Test
     void anImageOfALaterVersionExitsBeforeItJoinsAnOldCluster() {
         play(false, "3.4.23", cluster -> {

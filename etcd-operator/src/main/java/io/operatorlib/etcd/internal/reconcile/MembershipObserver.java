@@ -94,7 +94,10 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         if (view.voters().stream().anyMatch(voter -> voter.state() == MemberState.VOTER_SILENT)) {
             return DEGRADED;
         }
-        if (!view.isAtRest() || view.target().downgrade().isPresent()) {
+        var wrong = view.rollout().findWrongRelease();
+        if (!view.isAtRest()
+                || view.target().downgrade().isPresent()
+                || wrong.filter(wait -> !wait.blocked()).isPresent()) {
             return changing;
         }
         if (view.serving().size() < view.inventory().pods().size()
@@ -102,6 +105,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
             return DEGRADED;
         }
         return view.isCorrupt()
+                        || wrong.isPresent()
                         || !view.describeErrors().isEmpty()
                         || view.target().state() == RolloutTarget.State.WAITING
                         || DatabaseReport.isNearlyFull(view.seen())

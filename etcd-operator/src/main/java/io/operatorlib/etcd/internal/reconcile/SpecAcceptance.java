@@ -5,6 +5,7 @@ import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
@@ -50,13 +51,14 @@ final class SpecAcceptance {
         if (!view.hasFormed()) {
             return "the cluster has not formed yet";
         }
-        if (match(view)) {
+        var wrong = view.rollout().findWrongRelease();
+        if (wrong.isEmpty() && match(view)) {
             return "the members match the spec";
         }
         if (view.gate().holds(view.target())) {
             return "the members will be changed after a snapshot";
         }
-        return state instanceof Lifecycle.Serving
+        return state instanceof Lifecycle.Serving && wrong.filter(Rollout.Wait::blocked).isEmpty()
                 ? "the members are being changed to match the spec"
                 : "the members differ from the spec: the condition Ready says why they are not being changed";
     }

@@ -10,6 +10,7 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
@@ -181,7 +182,7 @@ final class Summary {
                                 Reason.CHANGING,
                                 voters + " of " + view.size()
                                         + " members vote, and no new one can get a certificate: see the condition SecretsValid"))
-                : Optional.empty();
+                : view.rollout().findWrongRelease().map(Rollout.Wait::report);
     }
 
     /** The library lets no resource be ready while one of its steps fails, and knows no remedy. */

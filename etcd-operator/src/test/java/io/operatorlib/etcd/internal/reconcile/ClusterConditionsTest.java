@@ -46,6 +46,17 @@ final class ClusterConditionsTest {
                 .isEqualTo("True Safe");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"3.6.11", "3.7.3"})
+    void aMemberThatRunsAnotherReleaseThanDeclaredIsReportedAndNotChanged(String release) {
+        var cluster = new ClusterFixture(THREE).formed();
+        var steps = cluster.known().steps();
+        cluster.releases.put("db-b", release);
+        assertThat(cluster.known().reason("Ready")).isEqualTo("False WrongVersion");
+        assertThat(cluster.message("Ready")).contains("db-b runs etcd " + release);
+        assertThat(cluster.steps()).isEqualTo(steps);
+    }
+
     @Test
     void anInvalidEditOfARunningClusterDoesNotKeepTheOperatorFromRepairingIt() {
         var cluster = new ClusterFixture(THREE).formed();

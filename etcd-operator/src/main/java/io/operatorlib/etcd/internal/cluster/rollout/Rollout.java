@@ -297,11 +297,9 @@ public final class Rollout {
             return new Wait(
                     Reason.ROLLING_OUT, "the pod of " + starting.get().member().name() + " is not ready yet", false);
         }
-        var wrong = units.stream()
-                .filter(unit -> unit.serves() && !behind(unit) && !runsItsRelease(unit))
-                .findFirst();
+        var wrong = units.stream().filter(this::hasWrongRelease).findFirst();
         if (wrong.isPresent()) {
-            return wrongRelease(wrong.get());
+            return wrongRelease(wrong.get(), wrong.get().restarted());
         }
         var behind = units.stream().filter(this::behind).toList();
         if (behind.isEmpty() && target.peerUrls().isPresent()) {
@@ -379,12 +377,27 @@ public final class Rollout {
         return unit.runs().equals(unit.template().release());
     }
 
-    private static Wait wrongRelease(Unit unit) {
+    /**
+     * A member that matches the template and runs another release. {@link #next} finds one only while others have to change, so
+     * not the last member, and not one of a new cluster.
+     */
+    public Optional<Wait> findWrongRelease() {
+        return units.stream()
+                .filter(unit -> unit.ready() && hasWrongRelease(unit))
+                .findFirst()
+                .map(unit -> wrongRelease(unit, unit.restarted() || !unit.awaitsRestart()));
+    }
+
+    private boolean hasWrongRelease(Unit unit) {
+        return unit.serves() && !behind(unit) && !runsItsRelease(unit);
+    }
+
+    private static Wait wrongRelease(Unit unit, boolean stays) {
         String runs = unit.runs().map(EtcdRelease::toString).orElse("an unknown release");
         String text = unit.member().name() + " runs etcd " + runs + ", and its image "
                 + unit.template().imageName() + " should contain "
                 + unit.template().version();
-        return unit.restarted()
+        return stays
                 ? new Wait(
                         Reason.WRONG_VERSION,
                         text + ". No other member is changed: correct spec.version or the image, or set them back",
@@ -399,7 +412,7 @@ public final class Rollout {
                 .filter(unit -> units.stream()
                         .noneMatch(other -> other.serves()
                                 && MemberChange.between(unit.template(), other.template()) == MemberChange.NONE))
-                .map(Rollout::wrongRelease)
+                .map(unit -> wrongRelease(unit, unit.restarted()))
                 .findFirst();
     }
 

@@ -14,6 +14,7 @@ import io.operatorlib.etcd.internal.cluster.steps.Refusals;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
+import io.operatorlib.etcd.internal.security.Users;
 import java.util.Optional;
 
 /** The condition {@code SpecAccepted}: whether the spec can be carried out, and how the members compare with it. */
@@ -31,6 +32,7 @@ final class SpecAcceptance {
                 .or(() -> ClaimMetadata.problem(view.spec()))
                 .or(() -> DisruptionBudget.problem(view.spec()))
                 .or(() -> MaintenanceSteps.problem(view.spec()))
+                .or(() -> Users.findLockout(view.seen()))
                 .map(why -> Condition.of(TYPE, false, "EditRefused", why))
                 .orElseGet(() -> Condition.of(TYPE, true, "Accepted", compare(view, state)));
     }

@@ -61,8 +61,10 @@ public final class UserChanges {
     }
 
     /** Reads what {@link #of} needs to know. */
-    static EtcdAuth.State read(EtcdAuth etcd, AuthSpec auth) {
-        return etcd.read(name -> RESERVED.contains(name) || declares(auth, name), role -> role.startsWith(RIGHTS));
+    static EtcdAuth.State read(EtcdAuth etcd, @Nullable AuthSpec auth) {
+        return auth == null
+                ? etcd.read(name -> false, role -> false)
+                : etcd.read(name -> RESERVED.contains(name) || declares(auth, name), role -> role.startsWith(RIGHTS));
     }
 
     private static boolean declares(AuthSpec auth, String name) {

@@ -10,18 +10,20 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The users of a cluster as they were observed in etcd.
  *
- * @param declared the part of the spec for which they were read; null if etcd was not asked
+ * @param declared the part of the spec for which they were read; null if the spec has none
  * @param clusterId of the cluster that was asked: a restore replaces it with one that has other users
  */
 public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State state) {
@@ -33,23 +35,44 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration NOTHING_TO_READ = Duration.ofHours(1);
 
-    /** Observes the users, if the spec declares any. */
+    /** Observes the users, if the spec declares any, or may have left authentication on. */
     public record Observer(Etcd etcd) implements ExternalStateSource<ClusterSpec, ClusterStatus, Users> {
         @Override
         public Users poll(Observed<ClusterSpec, ClusterStatus> seen) {
             var auth = seen.spec().authentication();
-            return auth == null || ClusterTls.isPending(seen)
+            return !areRead(seen) || ClusterTls.isPending(seen)
                     ? NOT_READ
                     : new Users(auth, recordedId(seen), UserChanges.read(client(etcd, seen), auth));
         }
 
         /** The time until the next observation. */
         public static Duration interval(Observed<ClusterSpec, ClusterStatus> seen) {
-            if (seen.spec().authentication() == null) {
+            if (!areRead(seen)) {
                 return NOTHING_TO_READ;
             }
             return of(seen).known().isPresent() ? AT_REST : RETRY;
         }
+    }
+
+    private static boolean areRead(Observed<ClusterSpec, ?> seen) {
+        return seen.spec().authentication() != null || wereRemoved(seen);
+    }
+
+    /** The operator's user shows that the spec once had users. With {@code userSecret}, they may be managed with etcdctl now. */
+    private static boolean wereRemoved(Observed<ClusterSpec, ?> seen) {
+        return seen.spec().authentication() == null
+                && seen.spec().userSecret() == null
+                && OperatorUser.find(seen).isPresent();
+    }
+
+    /** Tells that etcd demands a user although the spec names none, with what to do; empty if it does not. */
+    public static Optional<String> findLockout(Observed<ClusterSpec, ?> seen) {
+        return wereRemoved(seen)
+                        && of(seen).known().filter(users -> users.state.enabled()).isPresent()
+                ? Optional.of("etcd still refuses clients without a user, because removing spec.authentication does not turn"
+                        + " authentication off. Set spec.userSecret again. To admit anonymous clients, also set"
+                        + " spec.authentication.enabled to false")
+                : Optional.empty();
     }
 
     /** The users, if they were read for the present spec and the present cluster. */

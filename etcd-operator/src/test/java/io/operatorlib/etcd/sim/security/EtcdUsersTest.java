@@ -137,6 +137,36 @@ class EtcdUsersTest {
         }
     }
 
+    @Test
+    void aRevertThatLeavesAuthenticationOnIsNamedAndItsAdviceTurnsItOff() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = declared(sim);
+            cluster.editSpec("authentication", SHOP);
+            cluster.create(1);
+            accepts(cluster, "shop", "s1");
+
+            cluster.editSpec("authentication", "null");
+            sim.pass(Duration.ofSeconds(10));
+            assertThat(cluster.state().condition("SpecAccepted"))
+                    .as("with spec.userSecret, the users may be managed with etcdctl")
+                    .startsWith("True");
+            cluster.editSpec("userSecret", "null");
+            sim.pass(Duration.ofSeconds(10));
+            assertThat(cluster.state().condition("SpecAccepted"))
+                    .startsWith("False EditRefused")
+                    .contains("spec.userSecret", "spec.authentication.enabled to false");
+            assertThat(cluster.model().auth().isEnabled()).isTrue();
+
+            cluster.editSpec("userSecret", "\"root\"");
+            cluster.editSpec("authentication", "{\"enabled\": false}");
+            reports(cluster, "AnonymousAccepted");
+            cluster.editSpec("authentication", "null");
+            cluster.editSpec("userSecret", "null");
+            cluster.isStable();
+            assertThat(cluster.state().condition("SpecAccepted")).startsWith("True");
+        }
+    }
+
     @ShortCase
     @Test
     void mistakesAreNamedAndLockNoApplicationOut() {

@@ -831,7 +831,7 @@ optionalObjects:
       - expression: "object.spec.?storage.?persistent.hasValue()"
         message: "the members have no volumes, so the data is lost with their pods. Set spec.storage.persistent"
       - expression: "object.spec.?options.?autoCompactionRetention.orValue('').matches('[1-9]')"
-        message: "etcd keeps all history, and refuses writes when it reaches its quota. Set spec.options.autoCompactionRetention, unless a client compacts, as kube-apiserver does"
+        message: "etcd keeps all history, and refuses writes when it reaches its quota. Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention, unless a client compacts, as kube-apiserver does"
       - expression: "!variables.users || variables.tlsRequired"
         message: "passwords can travel in plain text, and without TLS the peer port bypasses authentication. Set spec.tls.clients to Required"
       - expression: "variables.users || variables.tlsRequired"

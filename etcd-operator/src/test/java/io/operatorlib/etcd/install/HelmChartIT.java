@@ -6,6 +6,7 @@ import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
@@ -206,6 +207,10 @@ final class HelmChartIT {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
+            // 0.2.0 advised a retention without a mode, which the CRD refuses
+            Json.objects(object, "spec", "validations")
+                    .forEach(rule -> rule.asMap().computeIfPresent("message", (key, text) -> new JsonPrimitive(text.getAsString()
+                            .replace("Set spec.options.autoCompactionRetention", "Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention"))));
             object.remove("rules");
             object.remove("data");
             Json.object(object, "spec").remove("strategy");

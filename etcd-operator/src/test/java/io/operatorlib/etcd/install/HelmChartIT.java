@@ -209,8 +209,15 @@ final class HelmChartIT {
         for (JsonObject object : made) {
             // 0.2.0 advised a retention without a mode, which the CRD refuses
             Json.objects(object, "spec", "validations")
-                    .forEach(rule -> rule.asMap().computeIfPresent("message", (key, text) -> new JsonPrimitive(text.getAsString()
-                            .replace("Set spec.options.autoCompactionRetention", "Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention"))));
+                    .forEach(
+                            rule -> rule.asMap()
+                                    .computeIfPresent(
+                                            "message",
+                                            (key, text) -> new JsonPrimitive(
+                                                    text.getAsString()
+                                                            .replace(
+                                                                    "Set spec.options.autoCompactionRetention",
+                                                                    "Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention"))));
             object.remove("rules");
             object.remove("data");
             Json.object(object, "spec").remove("strategy");

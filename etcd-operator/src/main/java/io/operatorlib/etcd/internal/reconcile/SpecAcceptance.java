@@ -60,7 +60,8 @@ final class SpecAcceptance {
         if (view.gate().holds(view.target())) {
             return "the members will be changed after a snapshot";
         }
-        return state instanceof Lifecycle.Serving && wrong.filter(Rollout.Wait::blocked).isEmpty()
+        return state instanceof Lifecycle.Serving
+                        && wrong.filter(Rollout.Wait::blocked).isEmpty()
                 ? "the members are being changed to match the spec"
                 : "the members differ from the spec: the condition Ready says why they are not being changed";
     }

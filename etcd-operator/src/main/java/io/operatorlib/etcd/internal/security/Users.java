@@ -68,10 +68,13 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
     /** Tells that etcd demands a user although the spec names none, with what to do; empty if it does not. */
     public static Optional<String> findLockout(Observed<ClusterSpec, ?> seen) {
         return wereRemoved(seen)
-                        && of(seen).known().filter(users -> users.state.enabled()).isPresent()
-                ? Optional.of("etcd still refuses clients without a user, because removing spec.authentication does not turn"
-                        + " authentication off. Set spec.userSecret again. To admit anonymous clients, also set"
-                        + " spec.authentication.enabled to false")
+                        && of(seen).known()
+                                .filter(users -> users.state.enabled())
+                                .isPresent()
+                ? Optional.of(
+                        "etcd still refuses clients without a user, because removing spec.authentication does not turn"
+                                + " authentication off. Set spec.userSecret again. To admit anonymous clients, also set"
+                                + " spec.authentication.enabled to false")
                 : Optional.empty();
     }
 

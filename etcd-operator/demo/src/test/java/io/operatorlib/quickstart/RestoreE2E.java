@@ -75,7 +75,8 @@ class RestoreE2E {
                     message[0] = admin.cluster("db")
                             .flatMap(cluster -> ready(cluster, "QuorumLost"))
                             .orElse("");
-                    return message[0].contains((restarted ? "claimName: " : "member: ") + survivor);
+                    return message[0].contains("name: recover-" + survivor)
+                            && message[0].contains(restarted ? "bestVolume: true" : "member: " + survivor);
                 },
                 () -> admin.cluster("db").map(cluster -> cluster.get("status")));
         admin.apply(message[0]
@@ -89,9 +90,8 @@ class RestoreE2E {
 
         settled.assertCompleteOnEveryMember();
         String restored = Json.text(restore(recovery), "status", "restored");
-        assertThat(restored).contains(restarted ? "the volume " + survivor + ", revision" : survivor);
-        assertThat(Json.text(restore(recovery), "status", "missing"))
-                .contains(restarted ? "after the snapshot" : "may be the last ones");
+        assertThat(restored).contains(restarted ? "the volume " + survivor : survivor, ", revision");
+        assertThat(Json.text(restore(recovery), "status", "missing")).contains("may be the last ones");
         long reported = Long.parseLong(restored.replaceFirst(".*revision (\\d+).*", "$1"));
         var kept = Contents.of(admin.endpoints("db"), Contents.NEWEST);
         acknowledged.forEach((key, revision) -> assertThat(kept.containsKey(key))

@@ -102,6 +102,7 @@ class TroubleshootingPageE2E {
                 .replaceAll("(\\*/etcd:v[0-9.]+, )+(\\*/etcd:v[0-9.]+[0-9])", "*/etcd:v" + VERSION)
                 .replaceAll("\\b(db|typo)-(?!latch)[a-z0-9]{5}\\b", "$1-xxxxx")
                 .replaceAll("\\(index \\d+, revision \\d+\\)", "(index 240, revision 180)")
+                .replaceAll("clusterId: \"[0-9a-f]+\"", "clusterId: \"709a21220302e857\"")
                 .replaceAll("\\b10\\.96\\.\\d+\\.\\d+", "10.96.x.x")
                 .replaceAll("(?m)([^ ]) +([0-9]+[smh])+$", "$1   1m")
                 .replaceAll("(?m)^(NAME.*[^ ]) +AGE$", "$1   AGE")

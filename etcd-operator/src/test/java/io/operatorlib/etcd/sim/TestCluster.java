@@ -2,6 +2,7 @@ package io.operatorlib.etcd.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
@@ -15,6 +16,7 @@ import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.etcd.model.ModelEtcdClient;
 import io.operatorlib.etcd.sim.kubernetes.FixedRandom;
 import io.operatorlib.etcd.sim.kubernetes.StorageControllers;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Program;
 import io.operatorlib.testing.Sim;
@@ -35,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.Yaml;
 
 /**
  * A simulated Kubernetes cluster with the etcd operator, a kubelet and the model of etcd. It checks the invariants after every
@@ -422,6 +425,16 @@ public final class TestCluster {
                 () -> isComplete()
                         && kubernetes.list(PODS).stream()
                                 .allMatch(pod -> pod.toString().contains(text)));
+    }
+
+    /** Creates the EtcdRestore with which a message ends, as a script does. It must not be able to replace later data. */
+    public JsonObject applyAdvice(String message) {
+        Object printed = new Yaml().load(message.substring(message.indexOf("{apiVersion")));
+        var manifest = new Gson().toJsonTree(printed).getAsJsonObject();
+        assertThat(Json.text(manifest, "spec", "clusterId"))
+                .isEqualTo(Json.text(kubernetes.list(CLUSTERS).get(0), "status", "clusterId"));
+        kubernetes.create(CLUSTERS.replace("etcdclusters", "etcdrestores"), manifest.toString());
+        return manifest;
     }
 
     public void isStable() {

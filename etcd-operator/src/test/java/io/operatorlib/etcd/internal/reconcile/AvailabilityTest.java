@@ -15,6 +15,7 @@ import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -115,7 +116,10 @@ final class AvailabilityTest {
                     .addConditionsItem(
                             new V1PodCondition().type("ContainersReady").status("True"));
         }
-        assertThat(cluster.message("Ready")).contains("db-a: its node node does not answer", "claimName: db-c");
+        assertThat(cluster.message("Ready")).contains("db-a: its node node does not answer", "bestVolume: true");
+        assertThat(Objects.requireNonNull(cluster.plan().status()).recovery())
+                .extracting(ClusterStatus.Recovery::member)
+                .isEqualTo("db-c");
     }
 
     @ParameterizedTest

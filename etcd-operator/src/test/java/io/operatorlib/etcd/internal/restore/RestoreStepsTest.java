@@ -148,7 +148,8 @@ final class RestoreStepsTest {
         assertThat(ready.message())
                 .contains("kubectl get etcdbackups", "db-c (index 120, revision 99)")
                 .endsWith("{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {name: recover-db-c,"
-                        + " namespace: ns}, spec: {cluster: db, member: db-c}}");
+                        + " namespace: ns}, spec: {cluster: db, clusterId: \""
+                        + Long.toHexString(cluster.record().clusterId()) + "\", member: db-c}}");
         assertThat(BootstrapRecord.find(cluster.seen())).isPresent();
     }
 

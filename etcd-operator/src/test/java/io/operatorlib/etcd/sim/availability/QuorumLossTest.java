@@ -2,7 +2,6 @@ package io.operatorlib.etcd.sim.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.Gson;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
@@ -15,7 +14,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.yaml.snakeyaml.Yaml;
 import testsupport.LargeOnly;
 
 /** Members lose their data or their nodes, one or a majority at a time. */
@@ -55,8 +53,9 @@ class QuorumLossTest {
                 () -> ready(cluster).startsWith("False QuorumLost"));
         sim.pass(A_WHILE);
         String advice = ready(cluster);
-        Object manifest = new Yaml().load(advice.substring(advice.indexOf("{apiVersion")));
-        cluster.kubernetes().create(RESTORES, new Gson().toJson(manifest));
+        String ofStatus =
+                Json.text(cluster.kubernetes().list(TestCluster.CLUSTERS).get(0), "status", "recovery", "manifest");
+        assertThat(cluster.applyAdvice(advice)).isEqualTo(Json.parse(ofStatus));
         cluster.eventually(
                 TestCluster.CONVERGED,
                 "it is restored",

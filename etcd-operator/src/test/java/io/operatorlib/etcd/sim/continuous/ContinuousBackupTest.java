@@ -10,6 +10,7 @@ import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,6 +239,32 @@ final class ContinuousBackupTest {
                     Duration.ofSeconds(10),
                     "changes are stored again",
                     () -> backup.condition("Continuous").startsWith("True"));
+        }
+    }
+
+    @Test
+    void theAdviceAfterALossOfAllDataRestoresTheLatestStateOfAnEncryptedBackup() {
+        try (var sim = Sim.seeded(1)) {
+            var backup = BackedUpCluster.uploading(sim);
+            var cluster = backup.cluster();
+            backup.edit("{'encryption':{'secret':'keys'}}");
+            backup.reports("Ready", "True");
+            cluster.model().running(process -> true).forEach(cluster.faults()::emptyVolume);
+            backup.eventually(
+                    "the loss is reported",
+                    () -> cluster.state().condition("Ready").startsWith("False DataLost"));
+
+            cluster.applyAdvice(cluster.state().condition("Ready").replace("backup: NAME", "backup: all"));
+
+            backup.eventually(
+                    "the latest state is fetched with the keys",
+                    () -> backup.list(TestCluster.PODS).stream()
+                            .map(Object::toString)
+                            .anyMatch(pod -> pod.contains("\"--to\",\"latest\"") && pod.contains("--keys")));
+            backup.eventually(
+                    "it is restored",
+                    () -> SimCluster.holds(
+                            backup.list(RESOURCES + "etcdrestores").get(0), "Ready"));
         }
     }
 

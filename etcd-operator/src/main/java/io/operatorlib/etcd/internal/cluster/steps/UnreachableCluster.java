@@ -78,10 +78,7 @@ public final class UnreachableCluster {
                                     ? " with its volume claims,"
                                     : "")
                             + " and create it again"
-                            + (record.hasFormed()
-                                    ? ". To restore a backup, create: "
-                                            + proposeRecovery().declareBackup()
-                                    : "")));
+                            + (record.hasFormed() ? ". " + proposeRecovery().describeBackup() : "")));
         }
         boolean mayReturn = withData >= Quorum.of(members.size());
         if (mayReturn && !outage.isLong()) {

@@ -11,7 +11,10 @@ import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
 
@@ -111,6 +114,29 @@ class EtcdCorruptionTest {
                             .keySet())
                     .doesNotContain("etcd.database.coreos.com/role");
             cluster.kubernetes().delete(pod);
+            isCured(cluster, healthy);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRequestInTheConditionReplacesAMemberThatIsOnlyReported(boolean alarm) {
+        play(3, (sim, cluster) -> {
+            var healthy = followers(cluster).subList(1, 2);
+            var corrupt = followers(cluster).get(0);
+            corrupt.dir.damage(1);
+            cluster.editSpec("maintenance", "{\"corruptionCheck\":{\"replace\":false}}");
+            if (alarm) {
+                cluster.model().corruption().raiseAlarm(corrupt.id());
+            }
+            sim.pass(MINUTE);
+
+            var advice = Pattern.compile("set spec.maintenance.requests.(\\w+) to ([-\\w]+)")
+                    .matcher(cluster.state().condition("DataConsistent"));
+            assertThat(advice.find()).isTrue();
+            cluster.editSpec(
+                    "maintenance", "{\"requests\":{\"%s\":\"%s\"}}".formatted(advice.group(1), advice.group(2)));
+
             isCured(cluster, healthy);
         });
     }

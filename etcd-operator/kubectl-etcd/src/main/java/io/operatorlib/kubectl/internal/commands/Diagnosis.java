@@ -227,16 +227,7 @@ final class Diagnosis {
                                 "If the alarm stays, raise spec.options.quotaBackendBytes, or delete the history and keep the present values:",
                                 "spec.maintenance.compactWhenFull",
                                 true);
-            case "MemberCorrupt" ->
-                cluster.texts("status.corruptMembers").stream()
-                        .findFirst()
-                        .map(member -> next(
-                                "Wait for its replacement. If automatic replacement is off:",
-                                "etcd",
-                                "replace",
-                                name,
-                                member))
-                        .orElseGet(this::describeCluster);
+            case "MemberCorrupt" -> adviseOnCorruption();
             case "Paused" -> patch("Let the operator act again:", "spec.paused", false);
             case "Hibernated" -> next("To resume the cluster, set spec.size:", "edit", "etcd", name);
             case "SpecInvalid", "EditRefused", "WrongVersion" ->
@@ -267,15 +258,33 @@ final class Diagnosis {
                     "EtcdUnreachable",
                     "NotObserved",
                     "LeaderUnsettled" -> adviseOnPods().orElseGet(this::adviseOnSilence);
-            default ->
-                adviseOnPods()
-                        .orElseGet(() -> cluster.condition("Progressing").is("status", "True")
-                                ? next("Wait: the operator is working on it.", "get", "etcd", name, "--watch")
-                                : describeCluster());
+            default -> adviseOnPods().orElseGet(() -> isProgressing() ? awaitOperator() : describeCluster());
         };
     }
 
+    private boolean isProgressing() {
+        return cluster.condition("Progressing").is("status", "True");
+    }
+
+    private Next awaitOperator() {
+        return next("Wait: the operator is working on it.", "get", "etcd", cluster.name(), "--watch");
+    }
+
+    private Next adviseOnCorruption() {
+        if (isProgressing() && !cluster.is("spec.maintenance.corruptionCheck.replace", "false")) {
+            return awaitOperator();
+        }
+        return cluster.texts("status.corruptMembers").stream()
+                .findFirst()
+                .map(member ->
+                        next("Request the replacement of " + member + ":", "etcd", "replace", cluster.name(), member))
+                .orElseGet(this::describeCluster);
+    }
+
     private Optional<Next> adviseOnPods() {
+        if (cluster.is("status.reason", "NodeDrained")) {
+            return Optional.of(describeCluster()); // the operator's message has the node and the command
+        }
         return Stream.ofNullable(pods)
                 .flatMap(List::stream)
                 .flatMap(pod -> adviseOn(pod).stream())

@@ -110,6 +110,33 @@ class StatusCommandTest {
                 .contains(reason, "the cause", command, "-n shop '--context=it'\\''s'");
     }
 
+    @Test
+    void aCorruptMemberIsWaitedForOnlyIfTheOperatorReplacesIt() {
+        host.set(DB, "status.corruptMembers", List.of("db-b"));
+        host.report(DB, "DataConsistent", false, "MemberCorrupt", "the cause");
+        host.report(DB, "Progressing", true, "Changing", "");
+        assertThat(host.expect(3, "status")).contains("Wait").doesNotContain("etcd replace");
+
+        host.set(DB, "spec.maintenance.corruptionCheck.replace", false);
+        assertThat(host.expect(3, "status")).doesNotContain("Wait");
+        host.expect(3, "status -o json");
+        host.expect(1, Doc.parse(host.result()).text("next.command").replace("kubectl etcd ", "") + " --timeout 1s");
+        assertThat(host.get(DB).text("spec.maintenance.requests.replaceMember")).isEqualTo("db-b");
+    }
+
+    @Test
+    void aDrainGetsNoSecondRepairBesideThatOfTheOperator() {
+        host.report("pods/db-b", "PodScheduled", false, "Unschedulable", "");
+        host.report(DB, "Ready", false, "PodNotRunning", "after the drain, run kubectl uncordon node3");
+        host.set(DB, "status.reason", "NodeDrained");
+        assertThat(host.expect(3, "status"))
+                .contains("uncordon node3", "Act on the cause above")
+                .doesNotContain("get nodes");
+
+        host.set(DB, "status.reason", "Unschedulable");
+        assertThat(host.expect(3, "status")).contains("get nodes");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {80, 100, 120})
     void longMessagesWithControlCharactersFitOneCleanScreen(int columns) {

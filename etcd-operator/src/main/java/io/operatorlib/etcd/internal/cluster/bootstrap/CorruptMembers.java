@@ -76,6 +76,7 @@ public record CorruptMembers(List<String> names, boolean majority, int repeats) 
                 + (repeats > MOST_REPEATS
                         ? ", as did that of the members that it has replaced: check the nodes and disks"
                         : "")
-                + ". It is out of the client Service. To replace it, delete its volume claim and its pod";
+                + ". It is out of the client Service. To replace it, set spec.maintenance.requests.replaceMember to "
+                + among(members).stream().findFirst().orElse("its name");
     }
 }

@@ -60,12 +60,19 @@ final class FaultTolerance {
             return Optional.empty();
         }
         long spare = healthy - Quorum.of(voters);
-        String counted = healthy + " of " + voters + " voting members are healthy, which tolerates ";
+        String counted = healthy + " of " + voters + " voting members are healthy, which ";
         return Optional.of(
                 spare > 0
                         ? Condition.of(
-                                TYPE, true, size % 2 == 0 ? "EvenSize" : "OddSize", counted + "the failure of " + spare)
-                        : Condition.of(TYPE, false, Reason.TOO_FEW_HEALTHY.code(), counted + "no failure"));
+                                TYPE,
+                                true,
+                                size % 2 == 0 ? "EvenSize" : "OddSize",
+                                counted + "tolerates the failure of " + spare)
+                        : Condition.of(
+                                TYPE,
+                                false,
+                                Reason.TOO_FEW_HEALTHY.code(),
+                                counted + (spare == 0 ? "tolerates no failure" : "is no quorum")));
     }
 
     private static String drains(ClusterSpec spec, int size) {

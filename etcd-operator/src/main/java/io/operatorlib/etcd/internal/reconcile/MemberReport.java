@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -45,7 +46,7 @@ final class MemberReport {
         var entry = listed.get(name);
         String message = Optional.ofNullable(diagnoses.get(name))
                 .map(Diagnosis::message)
-                .or(() -> Optional.ofNullable(entry).flatMap(Membership.Member::reportedErrors))
+                .or(() -> Optional.ofNullable(entry).flatMap(Alarms::describeOtherErrors))
                 .orElse(null);
         String node = Optional.ofNullable(view.inventory().pods().get(name))
                 .filter(PodView::bound)

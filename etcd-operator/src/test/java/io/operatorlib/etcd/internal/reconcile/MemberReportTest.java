@@ -9,6 +9,7 @@ import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -22,6 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberReportTest {
     private final ClusterFixture cluster = new ClusterFixture(
@@ -158,6 +160,36 @@ class MemberReportTest {
         cluster.alarms = List.of("memberID:1 alarm:" + alarm);
         cluster.known();
         assertThat(status().reason()).isEqualTo(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NOSPACE", "CORRUPT"})
+    void anAlarmIsNamedOnceAndNotInEtcdsFormat(String alarm) {
+        cluster.alarms = List.of("memberID:1 alarm:" + alarm, "memberID:2 alarm:" + alarm);
+        cluster.known();
+        assertThat(cluster.message("Ready")).containsOnlyOnce(alarm).doesNotContain("memberID");
+        assertThat(status().members()).allMatch(member -> member.message() == null);
+
+        cluster.alarms = List.of("memberID:1 alarm:" + alarm, "etcdserver: no leader");
+        cluster.known();
+        assertThat(status().members()).allMatch(member -> "etcdserver: no leader".equals(member.message()));
+    }
+
+    @Test
+    void membersWithoutAQuorumAreNotSaidToTolerateAnything() {
+        cluster.pods.forEach((name, pod) -> pod.getSpec().setNodeName(name));
+        cluster.notReady("db-a").notReady("db-b").failsWith(EtcdException.Reason.NO_QUORUM, "no quorum");
+        assertThat(cluster.message("FaultTolerant")).endsWith("which is no quorum");
+    }
+
+    @Test
+    void theSpecIsNotSuspectedWhileARestoredMemberWaitsForANewPod() {
+        silence(
+                "{phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, lastTransitionTime: %s}]}");
+        Objects.requireNonNull(cluster.pods.get("db-b"))
+                .getMetadata()
+                .putAnnotationsItem(Annotations.HAS_SOURCE, "true");
+        assertThat(cluster.message("Ready")).doesNotContain("rolled out");
     }
 
     @Test

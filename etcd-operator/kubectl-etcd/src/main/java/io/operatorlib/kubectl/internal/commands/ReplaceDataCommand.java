@@ -223,7 +223,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                 throw new Failure("the restored cluster has lost its quorum. For the next step: "
                         + kubectl.suggest("etcd", "status", clusterName));
             }
-            wait.show(state);
+            wait.show(ready.text("reason"), state);
             return false;
         });
         var lines = new ArrayList<>(

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** Polls until something has ended, and shows each change of its state once. */
+/** Polls until something has ended, and shows how its state changes. */
 final class Wait {
     /** How long a cause that may pass is tolerated: an API server restarts, a replica takes over, or a node is added. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -23,11 +23,17 @@ final class Wait {
     /** Each poll starts kubectl. */
     private static final Duration POLL = Duration.ofSeconds(2);
 
+    /** The message of a restore changes with each step of each new member. One that stays may name an obstacle. */
+    private static final Duration QUIET = Duration.ofSeconds(30);
+
     private final Host host;
     private final Instant began;
     private final Duration limit;
     private final Map<String, Instant> troubles = new HashMap<>();
+    private String seen = "";
     private String shown = "";
+    private String shownReason = "";
+    private Instant shownAt = Instant.EPOCH;
 
     Wait(Host host, Duration limit) {
         this.host = host;
@@ -54,8 +60,8 @@ final class Wait {
                 return ended.get();
             }
             if (elapsed().compareTo(limit) >= 0) {
-                throw new Failure("timed out after " + limit.toSeconds() + "s"
-                        + (shown.isEmpty() ? "" : ". Last seen: " + shown));
+                throw new Failure(
+                        "timed out after " + limit.toSeconds() + "s" + (seen.isEmpty() ? "" : ". Last seen: " + seen));
             }
             host.sleep(POLL);
         }
@@ -88,8 +94,16 @@ final class Wait {
     }
 
     void show(String state) {
-        if (!state.equals(shown)) {
+        show(state, state);
+    }
+
+    /** Shows a new reason at once, and another text for the same reason only after a while. */
+    void show(String reason, String state) {
+        seen = state;
+        if (!state.equals(shown) && (!reason.equals(shownReason) || !host.now().isBefore(shownAt.plus(QUIET)))) {
             shown = state;
+            shownReason = reason;
+            shownAt = host.now();
             new Terminal(host).tell("%4ds  %s".formatted(elapsed().toSeconds(), Text.clean(state)));
         }
     }

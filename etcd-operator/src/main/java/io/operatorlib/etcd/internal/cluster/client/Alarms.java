@@ -8,6 +8,7 @@ import io.grpc.Channel;
 import io.operatorlib.etcd.Membership;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -40,6 +41,15 @@ public final class Alarms {
         return member.health() instanceof Membership.Serving serving
                 && serving.errors().stream()
                         .anyMatch(error -> !in(List.of(error)).contains(Type.NOSPACE));
+    }
+
+    /** What a member reports apart from alarms, which belong to the whole cluster; empty if nothing. */
+    public static Optional<String> describeOtherErrors(Membership.Member member) {
+        return member.health() instanceof Membership.Serving serving
+                ? serving.errors().stream()
+                        .filter(ALARM.asPredicate().negate())
+                        .reduce((one, other) -> one + "; " + other)
+                : Optional.empty();
     }
 
     /** The alarms among the errors in the status of a member. */

@@ -147,9 +147,13 @@ public final class Rollout {
         if (!target.isActive()) {
             return MemberChange.NONE;
         }
-        var change = changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()));
+        var change = compare(unit);
         boolean needsPod = (unit.temporary() && unit.serves()) || moves(unit);
         return needsPod && change != MemberChange.MEMBER ? MemberChange.POD : change;
+    }
+
+    private MemberChange compare(Unit unit) {
+        return changes.computeIfAbsent(unit.template(), has -> MemberChange.between(has, target.template()));
     }
 
     private boolean behind(Unit unit) {
@@ -221,8 +225,17 @@ public final class Rollout {
 
     /** Tells whether members have to change, or have changed and do not run or agree on the new version yet. */
     public boolean isUnderWay() {
+        return isUnderWay(this::behind);
+    }
+
+    /** Tells whether an edit is being rolled out, and not just new pods with the same settings, as after a restore. */
+    public boolean changesSettings() {
+        return isUnderWay(unit -> behind(unit) && compare(unit) != MemberChange.NONE);
+    }
+
+    private boolean isUnderWay(Predicate<Unit> outdated) {
         return target.isActive()
-                && (units.stream().anyMatch(this::behind)
+                && (units.stream().anyMatch(outdated)
                         || !agreed
                         || target.path().size() > 1
                         || target.peerUrls().isPresent());

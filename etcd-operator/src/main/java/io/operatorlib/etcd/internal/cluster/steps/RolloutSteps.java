@@ -134,8 +134,9 @@ final class RolloutSteps {
     /** A wait for members, with what their pods and volume claims tell about the cause. */
     static Report describeWait(ClusterView view, Report wait) {
         String trouble = view.describeTrouble();
-        String advice =
-                view.rollout().isUnderWay() ? ". The spec is being rolled out: if it is the cause, correct it" : "";
+        String advice = view.rollout().changesSettings()
+                ? ". The spec is being rolled out: if it is the cause, correct it"
+                : "";
         return wait.withMessage(wait.message()
                         + (trouble.isEmpty() ? "" : " (" + trouble + ")" + advice)
                         + VolumeExpansion.describeUnbound(view))

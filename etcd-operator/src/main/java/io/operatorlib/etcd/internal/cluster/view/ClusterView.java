@@ -289,9 +289,13 @@ public final class ClusterView {
 
     /** The alarms and errors of all members; an empty text if there are none. */
     public String describeErrors() {
-        return listed().flatMap(
-                        member -> member.reportedErrors().stream().map(text -> member.name() + " reports: " + text))
-                .collect(Collectors.joining("; "));
+        var alarms = listed().flatMap(member -> Alarms.of(member).stream())
+                .distinct()
+                .sorted()
+                .map(type -> "etcd has raised the alarm " + type);
+        var others = listed().flatMap(member ->
+                Alarms.describeOtherErrors(member).stream().map(text -> member.name() + " reports: " + text));
+        return Stream.concat(alarms, others).collect(Collectors.joining("; "));
     }
 
     private Stream<Membership.Member> listed() {

@@ -21,7 +21,7 @@ public record Kubectl(Host host, List<String> flags, String namespace) {
     private static final Pattern REASON = Pattern.compile("(?m)^(?:Error from server \\((\\w+)\\)|The .* is invalid)");
 
     /** kubectl logs each failed attempt before it prints its error. */
-    private static final Pattern LOG_LINE = Pattern.compile("(?m)^[EWI]\\d{4} .*\\R");
+    static final Pattern LOG_LINE = Pattern.compile("(?m)^[EWI]\\d{4} .*\\R");
 
     public Kubectl in(String other) {
         return new Kubectl(host, flags, other);

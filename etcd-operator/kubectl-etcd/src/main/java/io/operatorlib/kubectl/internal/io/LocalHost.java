@@ -3,6 +3,7 @@ package io.operatorlib.kubectl.internal.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
@@ -32,16 +33,24 @@ public final class LocalHost implements Host, AutoCloseable {
     /** A cleanup is one call of kubectl. */
     private static final int CLEANUP_SECONDS = 20;
 
+    /** A kubectl that runs this long after it has written to standard error waits for something. */
+    private static final int QUESTION_MILLIS = 500;
+
     /** How soon a signal is noticed. */
     private static final int SLICE_MILLIS = 100;
 
     private final PrintWriter out = new PrintWriter(System.out, true, UTF_8);
-    private final PrintWriter err = new PrintWriter(System.err, true, UTF_8);
+    private final PrintWriter err;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean signalled;
     private boolean interrupted;
 
     public LocalHost() {
+        this(new PrintWriter(System.err, true, UTF_8));
+    }
+
+    LocalHost(PrintWriter err) {
+        this.err = err;
         Runtime.getRuntime().addShutdownHook(new Thread(this::awaitCleanup));
     }
 
@@ -76,7 +85,7 @@ public final class LocalHost implements Host, AutoCloseable {
                                 : ProcessBuilder.Redirect.PIPE));
         try {
             var output = inBackground(() -> new String(process.getInputStream().readAllBytes(), UTF_8));
-            var errors = inBackground(() -> new String(process.getErrorStream().readAllBytes(), UTF_8));
+            var errors = inBackground(() -> readErrors(process));
             var result = await(
                             inBackground(() -> {
                                 write(process, input);
@@ -90,6 +99,24 @@ public final class LocalHost implements Host, AutoCloseable {
         } finally {
             process.destroy();
         }
+    }
+
+    /**
+     * A credential plugin asks the user on kubectl's standard error, for example to enter a code. So what kubectl goes on waiting
+     * after is shown, whereas the error with which it ends is left to the caller.
+     */
+    private String readErrors(Process process) throws IOException, InterruptedException {
+        var stream = process.getErrorStream();
+        var all = new ByteArrayOutputStream();
+        byte[] last = {};
+        while (!process.waitFor(QUESTION_MILLIS, TimeUnit.MILLISECONDS)) {
+            err.print(Kubectl.LOG_LINE.matcher(new String(last, UTF_8)).replaceAll(""));
+            err.flush();
+            last = stream.readNBytes(stream.available());
+            all.writeBytes(last);
+        }
+        all.writeBytes(stream.readAllBytes());
+        return all.toString(UTF_8);
     }
 
     private static void write(Process process, String input) {

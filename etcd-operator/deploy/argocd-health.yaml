@@ -1,8 +1,18 @@
 # Health checks for Argo CD, as a patch of its ConfigMap. Argo CD runs each script alone, so they repeat their first part.
+# They never report Suspended, at which a sync wave would wait for ever. The version v1beta2 has no conditions.
 # kubectl -n argocd patch configmap argocd-cm --type=merge --patch-file argocd-health.yaml
 data:
   resource.customizations.health.etcd.database.coreos.com_EtcdCluster: |
     local status = obj.status or {}
+    local spec = obj.spec or {}
+    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
+      local serving = #((status.members or {}).ready or {})
+      local message = serving .. " members serve"
+      if status.phase == "Running" and (serving == spec.size or (status.controlPaused and serving > 0)) then
+        return {status = "Healthy", message = message}
+      end
+      return {status = status.phase == "Failed" and "Degraded" or "Progressing", message = message}
+    end
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
@@ -20,8 +30,14 @@ data:
       end
       return {status = "Progressing", message = "waiting for the etcd operator"}
     end
-    if status.phase == "Paused" or status.phase == "Hibernated" then
-      return health("Suspended", ready)
+    if status.phase == "Hibernated" then
+      return health("Healthy", ready)
+    end
+    if ready.reason == "Paused" then
+      if fails(conditions.Available) and spec.size ~= 0 then
+        return health("Degraded", conditions.Available)
+      end
+      return health("Healthy", ready)
     end
     if fails(conditions.SpecAccepted) then
       return health("Degraded", conditions.SpecAccepted)
@@ -35,6 +51,9 @@ data:
     return health("Degraded", ready.status == "True" and conditions.Available or ready)
   resource.customizations.health.etcd.database.coreos.com_EtcdBackup: |
     local status = obj.status or {}
+    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
+      return {status = status.succeeded and "Healthy" or "Progressing", message = status.Reason or ""}
+    end
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
@@ -52,15 +71,15 @@ data:
       end
       return {status = "Progressing", message = "waiting for the etcd operator"}
     end
-    if status.phase == "Suspended" then
-      return health("Suspended", ready)
-    end
     if ready.status == "True" then
       return health("Healthy", ready)
     end
     return health(status.phase == "Failing" and "Degraded" or "Progressing", ready)
   resource.customizations.health.etcd.database.coreos.com_EtcdRestore: |
     local status = obj.status or {}
+    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
+      return {status = status.succeeded and "Healthy" or "Progressing", message = status.reason or ""}
+    end
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition

@@ -34,12 +34,15 @@ final class ArgoHealthTest {
         "EtcdCluster, Degraded, Ready=False=PodNotRunning, Degraded PodNotRunning",
         "EtcdCluster, QuorumLost, Ready=False=QuorumLost, Degraded QuorumLost",
         "EtcdCluster, Unknown, Ready=False=EtcdUnreachable, Degraded EtcdUnreachable",
-        "EtcdCluster, Paused, Ready=False=Paused, Suspended Paused",
-        "EtcdCluster, Hibernated, Ready=False=Hibernated, Suspended Hibernated",
+        "EtcdCluster, Paused, Ready=False=Paused, Healthy Paused",
+        "EtcdCluster, Paused, Ready=False=Paused Available=False=NoEndpoints, Degraded NoEndpoints",
+        "EtcdCluster, Paused, Ready=False=OldMembers, Degraded OldMembers",
+        "EtcdCluster, Hibernated, Ready=False=Hibernated Available=False=Hibernated, Healthy Hibernated",
         "EtcdBackup, Working, Ready=True=Scheduled, Healthy Scheduled",
         "EtcdBackup, Waiting, Ready=False=Running, Progressing Running",
         "EtcdBackup, Failing, Ready=False=SnapshotFailed, Degraded SnapshotFailed",
-        "EtcdBackup, Suspended, Ready=True=Suspended, Suspended Suspended",
+        "EtcdBackup, Suspended, Ready=True=Suspended, Healthy Suspended",
+        "EtcdBackup, Suspended, Ready=False=ClusterHibernated, Progressing ClusterHibernated",
         "EtcdRestore, , Ready=True=Restored, Healthy Restored",
         "EtcdRestore, , Ready=False=AlreadyRestored, Healthy AlreadyRestored",
         "EtcdRestore, , Ready=False=MembersJoin, Progressing MembersJoin",
@@ -61,6 +64,26 @@ final class ArgoHealthTest {
                 .startsWith("Degraded UnknownFields");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EtcdCluster | {size: 2} | null                                                           | Progressing
+            EtcdCluster | {size: 2} | {phase: Creating}                                              | Progressing
+            EtcdCluster | {size: 2} | {phase: Running, members: {ready: [a], unready: [b]}}          | Progressing
+            EtcdCluster | {size: 2} | {phase: Running, members: {ready: [a, b]}}                     | Healthy
+            EtcdCluster | {size: 0} | {phase: Running, members: {unready: [a, b]}}                   | Healthy
+            EtcdCluster | {size: 3} | {phase: Running, controlPaused: true, members: {ready: [a, b]}} | Healthy
+            EtcdCluster | {size: 2} | {phase: Failed}                                                | Degraded
+            EtcdBackup  | {}        | {succeeded: true}                                              | Healthy
+            EtcdBackup  | {}        | {succeeded: false, Reason: why}                                | Progressing why
+            EtcdRestore | {}        | {succeeded: true}                                              | Healthy
+            EtcdRestore | {}        | {succeeded: false, reason: why}                                | Progressing why
+            """)
+    void theVersionOfTheCoreOsOperatorIsJudgedWithoutConditions(String kind, String spec, String status, String health)
+            throws IOException {
+        assertThat(run(kind, "apiVersion: etcd.database.coreos.com/v1beta2, spec: " + spec + ", status: " + status))
+                .startsWith(health);
+    }
+
     private static String status(int generation, String phase, String conditions) {
         String list = Stream.of(conditions.split(" ", -1))
                 .map(condition -> condition.split("=", -1))
@@ -71,6 +94,10 @@ final class ArgoHealthTest {
     }
 
     private static String check(String kind, String status) throws IOException {
+        return run(kind, "status: " + status);
+    }
+
+    private static String run(String kind, String fields) throws IOException {
         JsonObject patch = Manifests.objects(Files.readString(Path.of("deploy/argocd-health.yaml")))
                 .get(0);
         var lua = new Globals();
@@ -78,7 +105,7 @@ final class ArgoHealthTest {
         LuaC.install(lua);
         lua.set(
                 "obj",
-                toLua(Manifests.objects("{metadata: {generation: 2}, status: " + status + "}")
+                toLua(Manifests.objects("{metadata: {generation: 2}, " + fields + "}")
                         .get(0)));
         LuaValue health = lua.load(
                         Json.text(patch, "data", "resource.customizations.health.etcd.database.coreos.com_" + kind))
@@ -95,6 +122,9 @@ final class ArgoHealthTest {
         if (json instanceof JsonArray list) {
             return LuaValue.listOf(
                     list.asList().stream().map(ArgoHealthTest::toLua).toArray(LuaValue[]::new));
+        }
+        if (json.getAsJsonPrimitive().isBoolean()) {
+            return LuaValue.valueOf(json.getAsBoolean());
         }
         return json.getAsJsonPrimitive().isNumber()
                 ? LuaValue.valueOf(json.getAsDouble())

@@ -68,7 +68,16 @@ class SeedRestoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2030-12-24T14:07:30Z", "2030-12-24t14:07:30.000z", "2030-12-24 15:07:30+01:00\n"})
+    @ValueSource(
+            strings = {
+                "2030-12-24T14:07:30Z",
+                "2030-12-24t14:07:30.000z",
+                "2030-12-24 15:07:30+01:00\n",
+                "2030-12-24T15:07:30+0100",
+                "2030-12-24 15:07:30 +0100",
+                "2030-12-24 13:07:30 -01:00",
+                "2030-12-24T15:07:30+01"
+            })
     void theProgramGetsATimeInUtc(String time) {
         assertThat(new RestoreSource.Point(time, null, false).argument()).isEqualTo("2030-12-24T14:07:30Z");
     }

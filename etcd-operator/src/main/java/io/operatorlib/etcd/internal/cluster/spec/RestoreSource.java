@@ -177,11 +177,13 @@ public record RestoreSource(
             return revision != null ? revision.toString() : findUtcTime().orElseThrow();
         }
 
-        /** RFC 3339 allows a space after the date, and {@code date --rfc-3339} writes one. */
+        /** Also reads what {@code date} writes: a space after the date or before the offset, and an offset without a colon. */
         private Optional<String> findUtcTime() {
             try {
                 return Optional.ofNullable(time)
-                        .map(text -> OffsetDateTime.parse(text.strip().replace(' ', 'T'))
+                        .map(text -> OffsetDateTime.parse(text.strip()
+                                        .replaceFirst(" ?([-+]\\d\\d):?(\\d\\d)$", "$1:$2")
+                                        .replace(' ', 'T'))
                                 .toInstant()
                                 .toString());
             } catch (DateTimeException e) {

@@ -5,6 +5,7 @@ import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
+import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
@@ -13,6 +14,7 @@ import io.operatorlib.etcd.internal.cluster.steps.Refusals;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
+import io.operatorlib.etcd.internal.security.Users;
 import java.util.Optional;
 
 /** The condition {@code SpecAccepted}: whether the spec can be carried out, and how the members compare with it. */
@@ -30,6 +32,7 @@ final class SpecAcceptance {
                 .or(() -> ClaimMetadata.problem(view.spec()))
                 .or(() -> DisruptionBudget.problem(view.spec()))
                 .or(() -> MaintenanceSteps.problem(view.spec()))
+                .or(() -> Users.findLockout(view.seen()))
                 .map(why -> Condition.of(TYPE, false, "EditRefused", why))
                 .orElseGet(() -> Condition.of(TYPE, true, "Accepted", compare(view, state)));
     }
@@ -50,13 +53,15 @@ final class SpecAcceptance {
         if (!view.hasFormed()) {
             return "the cluster has not formed yet";
         }
-        if (match(view)) {
+        var wrong = view.rollout().findWrongRelease();
+        if (wrong.isEmpty() && match(view)) {
             return "the members match the spec";
         }
         if (view.gate().holds(view.target())) {
             return "the members will be changed after a snapshot";
         }
         return state instanceof Lifecycle.Serving
+                        && wrong.filter(Rollout.Wait::blocked).isEmpty()
                 ? "the members are being changed to match the spec"
                 : "the members differ from the spec: the condition Ready says why they are not being changed";
     }

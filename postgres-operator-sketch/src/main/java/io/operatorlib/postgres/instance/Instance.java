@@ -123,7 +123,7 @@ public final class Instance implements Agent {
                 LeaderElection.lease(PostgresCluster.lease(identity.cluster()))
                         .namespace(identity.namespace())
                         .leaseDuration(identity.lease())
-                        .asPod(identity.name() + "." + identity.uid()),
+                        .asPod(holder()),
                 environment,
                 latch,
                 this::eligible);
@@ -230,11 +230,22 @@ public final class Instance implements Agent {
         if (!server.standby() && !writtenInEpoch) {
             return "its data was written by a primary of an earlier epoch";
         }
-        boolean overtaken = term == null ? election.term() > designation.term() : term.term() != designation.term() + 1;
+        boolean overtaken = term == null
+                ? hasAnotherLed(election, designation.term(), holder())
+                : term.term() != designation.term() + 1;
         if (server.standby() && !writtenInEpoch && overtaken) {
             return "another instance has led since it was chosen";
         }
         return failures < MAX_STARTS ? "" : "PostgreSQL does not start";
+    }
+
+    /** The election shows this instance's own term shortly before the latch offers that term. */
+    static boolean hasAnotherLed(ElectionStatus election, long termOfChoice, String holder) {
+        return election.term() > termOfChoice + (election.holder().startsWith(holder) ? 1 : 0);
+    }
+
+    private String holder() {
+        return identity.name() + "." + identity.uid();
     }
 
     private boolean hasForeignData(Designation designation) {
@@ -346,7 +357,7 @@ public final class Instance implements Agent {
         Data now = server.look().orElse(null);
         startedInVain &= now == null;
         if (now != null && now.streaming()) {
-            problem = "";
+            problem = fit ? "" : problem;
             rewound = false;
             rewindFailed = false;
             lastStreaming = scheduler.nanoTime();

@@ -1,12 +1,12 @@
 package io.operatorlib.postgres.sim;
 
-import testsupport.LargeOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** {@code Ready} tells what a new client gets, and a client gets a primary whenever there can be one. */
 @LargeOnly

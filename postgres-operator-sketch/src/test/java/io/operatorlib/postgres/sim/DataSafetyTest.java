@@ -1,7 +1,5 @@
 package io.operatorlib.postgres.sim;
 
-import testsupport.ShortCase;
-import testsupport.LargeOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
@@ -11,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
 
 /** What the operator does not know, it does not take for absent. The model fails a test if data is created twice. */
 @LargeOnly

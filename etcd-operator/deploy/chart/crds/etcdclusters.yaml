@@ -876,7 +876,7 @@ spec:
                     maxLength: 253
                   optional:
                     type: boolean
-                    description: "Whether to start empty if the store is readable and has no snapshot of the cluster. If there is a snapshot, only that snapshot is restored, without the later changes of a continuous backup. Cannot be combined with snapshot, file or to. Default: false."
+                    description: "Whether to start empty if the store is readable and has no snapshot of the cluster. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be combined with snapshot, file, to.time or to.revision. Default: false."
                   pod:
                     type: object
                     properties:
@@ -978,7 +978,7 @@ spec:
                       latest:
                         type: boolean
                         description: "Whether to restore all changes that were uploaded. Default: false."
-                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: only a snapshot is restored."
+                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, which must be named if the store has later changes."
                 x-kubernetes-validations:
                 - rule: "has(self.snapshot) && self.snapshot == '' || has(self.file) && self.file == '' || (!has(self.snapshot) || !has(self.file))"
                   message: "set either snapshot or file, not both"

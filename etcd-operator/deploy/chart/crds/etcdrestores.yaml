@@ -262,7 +262,7 @@ spec:
                   latest:
                     type: boolean
                     description: "Whether to restore all changes that were uploaded. Default: false."
-                description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: only a snapshot is restored."
+                description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, which must be named if the store has later changes."
           status:
             type: object
             description: "The observed state of the restore."

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.program;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.etcd.internal.continuous.replay.LaterChanges;
 import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
 import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
 import io.operatorlib.etcd.internal.continuous.upload.FollowCommand;
@@ -149,7 +150,7 @@ public final class SnapshotCommand {
         progress.limit(arguments.timeout());
         return switch (arguments.command()) {
             case "save" -> SaveCommand.run(arguments, progress, Retention::deleteAbandoned);
-            case "fetch" -> FetchCommand.run(arguments, progress);
+            case "fetch" -> FetchCommand.run(arguments, progress, new LaterChanges(arguments, progress));
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
             case "follow" -> FollowCommand.run(arguments, progress);
             case "replay" -> ReplayCommand.run(arguments, progress);
@@ -166,11 +167,9 @@ public final class SnapshotCommand {
                     .forEach(snapshot -> snapshots.add(snapshot.manifest().result(store, snapshot.key())));
             var result = new JsonObject();
             result.add("snapshots", snapshots);
-            result.add(
-                    "periods",
-                    new Gson()
-                            .toJsonTree(StoredChanges.list(store, arguments.cluster(), listing)
-                                    .periods()));
+            var stored = StoredChanges.list(store, arguments.cluster(), listing);
+            result.add("periods", new Gson().toJsonTree(stored.periods()));
+            result.addProperty("laterChanges", LaterChanges.exist(stored, listing));
             listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
             return result;
         }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotations those that tell how it has ended
  * @param ofBackup the source that {@code spec.backup} stood for when the request was made; null without that field
  * @param undoKeys those of a backup of the cluster, for the undo snapshot of a source without keys
+ * @param scheduled whether {@code spec.backup} had a schedule when the request was made
  */
 public record RestoreRequest(
         String namespace,
@@ -53,7 +54,8 @@ public record RestoreRequest(
         boolean deleting,
         Map<String, String> annotations,
         @Nullable RestoreSource ofBackup,
-        @Nullable SnapshotEncryption undoKeys) {
+        @Nullable SnapshotEncryption undoKeys,
+        boolean scheduled) {
     private static final Gson GSON = new Gson();
 
     /** The value of the label {@code app} of requests, and of the pod of a member that restores. */
@@ -102,6 +104,7 @@ public record RestoreRequest(
     private static final String DECLARED = "declared";
     private static final String SOURCE = "source";
     private static final String UNDO_KEYS = "undo-keys";
+    private static final String SCHEDULED = "scheduled";
 
     /**
      * Has the cluster's UID in a request with a target or with keys. Earlier releases would restore only the snapshot, or store one
@@ -131,7 +134,8 @@ public record RestoreRequest(
                 meta.getDeletionTimestamp() != null,
                 annotations,
                 GSON.fromJson(data.get(SOURCE), RestoreSource.class),
-                GSON.fromJson(data.get(UNDO_KEYS), SnapshotEncryption.class));
+                GSON.fromJson(data.get(UNDO_KEYS), SnapshotEncryption.class),
+                data.containsKey(SCHEDULED));
     }
 
     private static String text(@Nullable String text) {
@@ -149,6 +153,9 @@ public record RestoreRequest(
         data.put(SPEC, GSON.toJson(seen.spec()));
         var ofBackup = NamedBackup.findSource(seen);
         ofBackup.ifPresent(found -> data.put(SOURCE, GSON.toJson(found)));
+        if (NamedBackup.isScheduled(seen)) {
+            data.put(SCHEDULED, "true");
+        }
         var source = ofBackup.orElseGet(seen.spec()::source);
         if (source.encryption() == null) {
             NamedBackup.findUndoKeys(seen).ifPresent(keys -> data.put(UNDO_KEYS, GSON.toJson(keys)));

@@ -205,7 +205,8 @@ public final class RestoreSteps {
                                         ? request.spec().backup()
                                         : null,
                                 null,
-                                request.undoKeys())
+                                request.undoKeys(),
+                                request.scheduled() ? true : null)
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),

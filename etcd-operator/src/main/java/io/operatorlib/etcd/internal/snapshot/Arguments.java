@@ -32,7 +32,8 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--without-manifest",
             "--or-file",
             "--or-empty",
-            "--require-marker");
+            "--require-marker",
+            "--scheduled");
 
     private static final Set<String> STORE = Set.of(
             "--store-endpoint",
@@ -70,7 +71,13 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "fetch",
                     Sets.union(
                             READ,
-                            Set.of("--without-manifest", "--or-file", "--or-empty", "--require-marker", "--endpoints")),
+                            Set.of(
+                                    "--without-manifest",
+                                    "--or-file",
+                                    "--or-empty",
+                                    "--require-marker",
+                                    "--scheduled",
+                                    "--endpoints")),
             "replay", Sets.union(READ, Set.of("--to")),
             "inspect", Set.of("--from"),
             "list", Set.of("--target", "--cluster", "--keys"));

@@ -20,7 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +48,18 @@ public final class FetchCommand {
         this.store = store;
     }
 
-    public static JsonObject run(Arguments arguments, Progress progress) {
+    /** Decides a restore that names neither a snapshot nor a target, if the store also has changes. */
+    @FunctionalInterface
+    public interface ChangeRule {
+        /**
+         * Returns the result of a replay, or fails; empty if the newest candidate leaves out no change.
+         *
+         * @param candidates those of all snapshots that {@code --owner} leaves; at least one
+         */
+        Optional<JsonObject> apply(SnapshotStore store, Catalog.Listing all, Catalog.Listing candidates);
+    }
+
+    public static JsonObject run(Arguments arguments, Progress progress, ChangeRule changes) {
         var into = Path.of(arguments.get("--into")).toAbsolutePath();
         if (arguments.find("--endpoints").isPresent()) {
             return MemberFetch.run(arguments, progress, into);
@@ -76,7 +86,7 @@ public final class FetchCommand {
             }
         }
         try (var store = from.open(arguments.store(progress))) {
-            return new FetchCommand(arguments, progress, store).fetchNewest(from, into);
+            return new FetchCommand(arguments, progress, store).fetchNewest(from, into, changes);
         }
     }
 
@@ -122,37 +132,21 @@ public final class FetchCommand {
         }
     }
 
-    private JsonObject fetchNewest(Target from, Path into) {
+    private JsonObject fetchNewest(Target from, Path into, ChangeRule changes) {
         String cluster = arguments.cluster();
-        var catalog = new Catalog(store, cluster);
-        var listing = catalog.list();
+        var listing = new Catalog(store, cluster).list();
         var candidates = arguments
                 .find("--owner")
                 .map(owner -> SnapshotChoice.limitTo(owner, listing))
                 .orElse(listing);
-        var newest = SnapshotChoice.of(candidates, arguments.list("--own"));
-        if (newest.isPresent()) {
-            var continuous = candidates.snapshots().stream()
-                    .flatMap(any -> Stream.ofNullable(any.manifest().owner()))
-                    .distinct()
-                    .filter(catalog::hasChanges)
-                    .findFirst();
-            // Kubernetes drops "to: null", so a target may have been meant. An optional restore cannot have one.
-            if (continuous.isPresent() && !arguments.has("--or-empty")) {
-                throw new SnapshotException(
-                        Reason.SnapshotAmbiguous,
-                        continuous.get() + " is a continuous backup, and the field to is missing or null."
-                                + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes, set snapshot: "
-                                + Catalog.name(newest.get().key()));
-            }
-            var result = fetch(newest.get().key(), into);
-            Stream.concat(
-                            listing.passedOver().stream(),
-                            continuous
-                                    .map(owner -> "no changes of the continuous backup " + owner + " were replayed")
-                                    .stream())
-                    .reduce((first, second) -> first + "; " + second)
-                    .ifPresent(text -> result.addProperty("warning", text));
+        var replayed = candidates.snapshots().isEmpty()
+                ? Optional.<JsonObject>empty()
+                : changes.apply(store, listing, candidates);
+        var fetched = replayed.or(
+                () -> SnapshotChoice.of(candidates, arguments.list("--own")).map(newest -> fetch(newest.key(), into)));
+        if (fetched.isPresent()) {
+            var result = fetched.get();
+            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
             return result;
         }
         String none = "there is no snapshot of " + cluster + " in " + arguments.get("--from");

@@ -125,7 +125,8 @@ public final class ClusterFixture {
                 false,
                 Map.of(),
                 null,
-                null));
+                null,
+                false));
     }
 
     /** Three members that have formed a cluster. */

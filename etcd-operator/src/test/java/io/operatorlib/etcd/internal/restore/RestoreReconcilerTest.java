@@ -65,7 +65,8 @@ final class RestoreReconcilerTest {
                 false,
                 outcome == null ? Map.of() : Map.of(RestoreRequest.OUTCOME, outcome),
                 null,
-                null);
+                null,
+                false);
     }
 
     private void restoring(@Nullable String source) {

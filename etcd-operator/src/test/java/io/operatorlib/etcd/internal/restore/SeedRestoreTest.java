@@ -63,8 +63,9 @@ class SeedRestoreTest {
     }
 
     @Test
-    void aTargetIsNeverOptional() {
-        assertThat(problem(",\"to\":{\"latest\":true}").orElseThrow()).startsWith("spec.restoreFrom.to");
+    void onlyTheLatestStateCanBeOptional() {
+        assertThat(problem(",\"to\":{\"latest\":true}")).isEmpty();
+        assertThat(problem(",\"to\":{\"revision\":7}").orElseThrow()).startsWith("spec.restoreFrom.to");
     }
 
     @ParameterizedTest

@@ -140,7 +140,7 @@ final class StoredSnapshotsTest {
     }
 
     @Test
-    void theNewestSnapshotOfAContinuousBackupIsFetchedOnlyByNameOrForAnOptionalRestore() throws IOException {
+    void theNewestSnapshotOfAContinuousBackupIsFetchedOnlyByName() throws IOException {
         var continuous = put("shop/db", "shop/hourly", "a", 1, true);
         var once = put("shop/db", "shop/once", "a", 2, true);
         putChanges(1, 9);
@@ -152,7 +152,6 @@ final class StoredSnapshotsTest {
         // these get as far as the file, which is no database
         assertThat(fetchFrom("/" + continuous.key()).text("message")).contains(continuous.key());
         assertThat(fetchFrom("", "--owner=shop/once").text("message")).contains(once.key());
-        assertThat(fetchFrom("", "--or-empty").text("message")).contains(once.key());
     }
 
     private Run fetchFrom(String path, String... options) {

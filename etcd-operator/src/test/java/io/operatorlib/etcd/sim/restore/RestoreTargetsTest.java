@@ -107,6 +107,18 @@ class RestoreTargetsTest {
     }
 
     @Test
+    void onlyABackupWithoutAScheduleNamesAState() {
+        create("EtcdBackup", "yearly", STORE + ", " + KEYS + ", schedule: {cron: '0 0 1 1 *'}");
+        for (String backup : List.of("once", "yearly")) {
+            create("EtcdRestore", backup, "backup: " + backup);
+            String owner = "default/" + backup;
+            sim.eventually(Duration.ofMinutes(1), "the new member has a pod", () -> listPods().contains(owner));
+            assertThat(listPods().contains("--scheduled")).as(backup).isEqualTo(backup.equals("yearly"));
+            reports("EtcdRestore", backup, "Restored");
+        }
+    }
+
+    @Test
     void anUndoCanBeUndoneAfterTheFirstRestoreWasDeleted() {
         create("EtcdRestore", "back", "backup: once");
         reports("EtcdRestore", "back", "Restored");
@@ -169,6 +181,10 @@ class RestoreTargetsTest {
                 STORE + ", endpoints: ['http://other:2379'], schedule: {cron: '0 * * * *', continuous: true}");
         reports("EtcdBackup", "wrong", "SpecInvalid.*continuous");
         assertThat(cluster.runtime().snapshots().stored()).hasSize(1);
+    }
+
+    private String listPods() {
+        return cluster.kubernetes().get("/api/v1/namespaces/default/pods").orElseThrow().toString();
     }
 
     private Map<String, String> keys() {

@@ -164,6 +164,11 @@ final class RestoreCommand extends ReplaceDataCommand {
         var newest = listing.snapshots().stream()
                 .findFirst()
                 .orElseThrow(() -> new Failure("there is no snapshot of " + cluster.name()));
+        if (listing.laterChanges()) {
+            throw new Failure("the store has changes of a continuous backup. Add --to latest, or --to with a time or a"
+                    + " revision. For the newest snapshot without later changes, add --snapshot "
+                    + newest.text("name"));
+        }
         var doubt = findDoubt(listing, newest, cluster);
         if (doubt.isPresent()) {
             throw new Failure(doubt.get() + ". Name one with --snapshot. The newest are:\n"

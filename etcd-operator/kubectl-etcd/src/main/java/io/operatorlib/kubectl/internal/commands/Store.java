@@ -37,8 +37,11 @@ record Store(List<Doc> backups) {
     private static final Pattern OF_LIST =
             Pattern.compile("--(cluster|target|store-.*|s3-.*|proxy|no-proxy|workload-identity)(=.*)?");
 
-    /** @param snapshots the newest first */
-    record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings) {}
+    /**
+     * @param snapshots the newest first
+     * @param laterChanges whether the operator's program refuses the newest snapshot to a restore that names no state
+     */
+    record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges) {}
 
     /** @param chosen the name of an EtcdBackup; empty for all */
     static List<Store> find(Kubectl kubectl, Doc cluster, String chosen) {
@@ -104,6 +107,7 @@ record Store(List<Doc> backups) {
         var snapshots = new ArrayList<Doc>();
         var periods = new ArrayList<Doc>();
         var warnings = new ArrayList<String>();
+        boolean laterChanges = false;
         var terminal = new Terminal(kubectl.host());
         for (var store : stores) {
             terminal.tell("Reading the store of the EtcdBackup "
@@ -115,6 +119,10 @@ record Store(List<Doc> backups) {
                     .forEach(period -> periods.add(period.with(
                             "backup",
                             store.findContinuous().orElse(store.backup()).name())));
+            // the program of an earlier release does not tell
+            laterChanges |= result.has("laterChanges")
+                    ? result.is("laterChanges", "true")
+                    : !result.list("periods").isEmpty();
             if (result.has("warning")) {
                 warnings.add(result.text("warning"));
                 terminal.tell("warning: " + result.text("warning"));
@@ -122,7 +130,7 @@ record Store(List<Doc> backups) {
         }
         snapshots.sort(
                 Comparator.comparing((Doc snapshot) -> snapshot.time("takenAt")).reversed());
-        return new Listing(snapshots, periods, warnings);
+        return new Listing(snapshots, periods, warnings, laterChanges);
     }
 
     private Doc read(Kubectl kubectl, Doc cluster) {

@@ -128,4 +128,14 @@ class ContinuousBackupCommandsTest {
         host.set("etcdbackups/steady", "status.continuous.periods", List.of(period.without("until")));
         assertThat(host.expect(0, "status")).contains("continuous up to revision 20, by steady\n");
     }
+
+    /** The listing of an earlier release has only the periods. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{laterChanges: true}", "{periods: [{clusterId: c, fromRevision: 7, toRevision: 9}]}"})
+    void aRestoreThatWouldLeaveOutStoredChangesMustNameItsState(String listing) {
+        host.log = Doc.parse(listing).with("snapshots", List.of(snapshot)).toString();
+
+        assertThat(host.expect(1, "restore db -y")).contains("--to latest", "--snapshot " + FakeHost.SNAPSHOT);
+        assertThat(host.keys("etcdrestores")).isEmpty();
+    }
 }

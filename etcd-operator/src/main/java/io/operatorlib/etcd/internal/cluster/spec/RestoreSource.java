@@ -48,9 +48,9 @@ public record RestoreSource(
         @Nullable
         String serviceAccountName,
 
-        @Description("Whether to start empty if the store is readable and has no snapshot of the cluster. If there"
-                + " is a snapshot, only that snapshot is restored, without the later changes of a continuous"
-                + " backup. Cannot be combined with snapshot, file or to. Default: false.")
+        @Description("Whether to start empty if the store is readable and has no snapshot of the cluster."
+                + " Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be"
+                + " combined with snapshot, file, to.time or to.revision. Default: false.")
         @Nullable
         Boolean optional,
 
@@ -103,7 +103,7 @@ public record RestoreSource(
             return Optional.of(
                     field + "to needs a snapshot that the operator has taken: remove it, or " + field + "file");
         }
-        return Boolean.TRUE.equals(optional)
+        return Boolean.TRUE.equals(optional) && to.latest() == null
                 ? Optional.of(field + "to names data that must exist: remove it, or " + field + "optional")
                 : to.problem(field + "to");
     }
@@ -142,7 +142,8 @@ public record RestoreSource(
 
         public static final String DESCRIPTION =
                 "The state to restore from a continuous backup: set one of time, revision and latest."
-                        + " The replay starts from snapshot, if that is set. Default: only a snapshot is restored.";
+                        + " The replay starts from snapshot, if that is set. Default: a snapshot, which must be named"
+                        + " if the store has later changes.";
 
         public Point {
             time = EmptyValues.text(time);

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,10 +91,12 @@ public final class ReplayCommand {
         var own = arguments.list("--own");
         if (to.equals("latest")) {
             var stored = list(true);
-            if (stored.segments().isEmpty()) { // the continuous backup may be another one in the path
-                stored = Optional.of(list(false))
-                        .filter(all -> !all.segments().isEmpty())
-                        .orElse(stored);
+            if (arguments.find("--owner").isPresent()) {
+                // the continuous backup may be another one in the path
+                var all = list(false);
+                if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all))) {
+                    stored = all;
+                }
             }
             return new PointChoice(stored, own, source).chooseLatest(namedSnapshot.isPresent());
         }
@@ -106,6 +109,13 @@ public final class ReplayCommand {
             }
             return chooseExact(to, own, false); // a listing also shows the periods of other and of deleted backups
         }
+    }
+
+    private static Instant findEnd(StoredChanges stored) {
+        return stored.segments().stream()
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
     }
 
     private PointChoice.Point chooseExact(String to, List<String> own, boolean ofOwner) {
@@ -181,7 +191,9 @@ public final class ReplayCommand {
         try {
             var base = scratch.resolve("base.db");
             var result = FetchCommand.run(
-                    arguments.with("--from", store.url(point.base().key())).with("--into", base.toString()), progress);
+                    arguments.with("--from", store.url(point.base().key())).with("--into", base.toString()),
+                    progress,
+                    new LaterChanges(arguments, progress));
             try (var snapshot = new DatabaseReader(base);
                     var history = new KeyHistory(snapshot, scratch)) {
                 var replayed = Replay.run(point, history, source);

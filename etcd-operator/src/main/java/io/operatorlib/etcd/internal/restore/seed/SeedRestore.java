@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param removesSeed whether {@code SeedRemoval} applies to a new cluster. Null for those of earlier releases, because an upgrade of
  *     the operator replaces no member
  * @param undoKeys for the snapshot of the present members, if the source has no keys
+ * @param scheduled true if {@code backup} has a schedule, so that its name stands for no particular state; otherwise null
  */
 public record SeedRestore(
         String image,
@@ -61,21 +62,22 @@ public record SeedRestore(
         @Nullable List<String> present,
         @Nullable String backup,
         @Nullable Boolean removesSeed,
-        @Nullable SnapshotEncryption undoKeys) {
+        @Nullable SnapshotEncryption undoKeys,
+        @Nullable Boolean scheduled) {
     private static final Gson GSON = new Gson();
 
     private static final String SCRATCH_VOLUME = "tmp";
 
     /** The restore of a stored snapshot into a new cluster. */
     public SeedRestore(String image, RestoreSource source, Instant now) {
-        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true, null);
+        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true, null, null);
     }
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
     public static Optional<String> problem(RestoreSource source, String version) {
         // not a rule of the CRD, because an upgrade that adds a rule counts as breaking
         if (Boolean.TRUE.equals(source.optional()) && (source.snapshot() != null || source.file() != null)) {
-            return Optional.of("spec.restoreFrom.optional is for the newest snapshot: remove it, or snapshot and file");
+            return Optional.of("spec.restoreFrom.optional is for the latest state: remove it, or snapshot and file");
         }
         return source.targetProblem("spec.restoreFrom.")
                 .or(() -> problem("spec.restoreFrom.", source))
@@ -227,7 +229,8 @@ public record SeedRestore(
             arguments.addAll(List.of("--from", access.url() + object, "--cluster", from));
             EtcdRelease.parse(version)
                     .ifPresent(release -> arguments.addAll(List.of("--max-version", "3." + release.minor())));
-            if (source.to() != null) {
+            // an optional restore has the latest state in any case
+            if (source.to() != null && !Boolean.TRUE.equals(source.optional())) {
                 arguments.addAll(List.of("--to", source.to().argument()));
             } else if (source.snapshot() == null) {
                 arguments.add("--or-file"); // the path of the CoreOS operator's manifests is that of a snapshot
@@ -240,6 +243,9 @@ public record SeedRestore(
             }
             if (backup != null) {
                 arguments.addAll(List.of("--owner", cluster.namespace() + "/" + backup));
+                if (Boolean.TRUE.equals(scheduled) && source.to() == null) {
+                    arguments.add("--scheduled");
+                }
             }
             if (clusterId != null) {
                 arguments.addAll(List.of("--own", cluster.uid() + "," + clusterId));

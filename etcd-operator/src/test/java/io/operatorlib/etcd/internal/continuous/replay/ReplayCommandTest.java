@@ -244,4 +244,62 @@ final class ReplayCommandTest {
     void aMistypedTargetIsRefused(String to) {
         assertThat(replay(to).reason()).isEqualTo("BadArgument");
     }
+
+    private Run fetch(String... more) {
+        var arguments =
+                Stream.of("fetch", "--from=file://" + store, "--cluster=shop/db", "--into=" + output.resolve("db"));
+        return Run.snapshot(Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
+    }
+
+    @Test
+    void anOptionalRestoreHasTheStoredChanges() throws IOException {
+        assertThat(fetch("--or-file", "--or-empty").number("revision")).isOne();
+        storeSegment("a-1-3-1000-3000");
+
+        assertThat(fetch("--or-file", "--or-empty", "--require-marker").number("revision"))
+                .isEqualTo(3);
+        assertThat(readKeys()).containsExactly("k2", "k3");
+    }
+
+    @Test
+    void anOptionalRestoreIsRefusedIfTheLatestChangesFollowAGap() throws IOException {
+        storeSegment("a-5-9-5000-9000");
+
+        assertThat(fetch("--or-empty").reason()).isEqualTo("TargetUnavailable");
+        assertThat(output).isEmptyDirectory();
+    }
+
+    @Test
+    void aScheduleNamesNoStateWhileAnotherBackupHasLaterChanges() throws IOException {
+        storeSnapshot("later", "a", 2, true, "nightly");
+        storeSegment("a-1-3-1000-3000");
+
+        assertThat(fetch("--owner=shop/nightly", "--scheduled").reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(fetch("--owner=shop/nightly").number("revision")).isEqualTo(2);
+    }
+
+    @Test
+    void theListingTellsWhetherARestoreMustNameItsState() throws IOException {
+        String[] list = {"list", "--target=file://" + store, "--cluster=shop/db"};
+        storeSegment("a-1-3-1000-3000");
+        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("true");
+        assertThat(fetch().reason()).isEqualTo("SnapshotAmbiguous");
+
+        storeSnapshot("later", "a", 9000, true, "hourly");
+        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("false");
+        assertThat(fetch().number("revision")).isEqualTo(9000);
+    }
+
+    @Test
+    void theLatestStateOfABackupThatHasStoppedHasTheChangesOfItsSuccessor() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 1, true, "renamed");
+        var moved = storeSegment("a-3-4-3000-900000");
+        Files.move(
+                moved,
+                Files.createDirectories(store.resolve("shop/db/changes/renamed"))
+                        .resolve(moved.getFileName()));
+
+        assertThat(replay("latest", "--owner=shop/hourly").number("revision")).isEqualTo(4);
+    }
 }

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot;
 
 import com.google.common.collect.Lists;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.store.ReadAhead;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -11,13 +12,17 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -48,8 +53,9 @@ public final class Catalog {
 
     private final SnapshotStore store;
     private final String cluster;
+    private final Map<SnapshotStore.Item, Manifest> known;
 
-    /** A snapshot with its manifest. */
+    /** A snapshot with its manifest. In a listing, the manifest lacks {@code resource}, of which thousands would not fit into memory. */
     public record Snapshot(String key, Manifest manifest) {}
 
     /** A snapshot whose manifest cannot be read, for example because it is archived, damaged, or of a later release. */
@@ -89,19 +95,47 @@ public final class Catalog {
     }
 
     public Catalog(SnapshotStore store, String cluster) {
+        this(store, cluster, new HashMap<>());
+    }
+
+    /** @param known the manifests that were read, by their objects. Each listing updates it, also one that fails. */
+    public Catalog(SnapshotStore store, String cluster, Map<SnapshotStore.Item, Manifest> known) {
         this.store = store;
         this.cluster = cluster;
+        this.known = known;
     }
 
     public Listing list() {
-        var keys = new TreeSet<String>();
-        store.list(cluster).stream().filter(item -> !isPlaceholder(item)).forEach(item -> keys.add(item.key()));
+        return list(store.list(cluster), Integer.MAX_VALUE);
+    }
+
+    /**
+     * @param items the objects in the folder of the cluster
+     * @param mostReads only so many unknown manifests are read, the newest first. The others count as unreadable.
+     */
+    public Listing list(List<SnapshotStore.Item> items, int mostReads) {
+        var objects = new TreeMap<String, SnapshotStore.Item>(Comparator.reverseOrder());
+        items.stream().filter(item -> !isPlaceholder(item)).forEach(item -> objects.put(item.key(), item));
+        known.keySet().retainAll(new HashSet<>(items));
+        var files = objects.keySet().stream().filter(Manifest::isSnapshot).toList();
+        var unknown = files.stream()
+                .flatMap(key -> Stream.ofNullable(objects.get(Manifest.keyOf(key))))
+                .filter(item -> !known.containsKey(item))
+                .limit(mostReads)
+                .map(SnapshotStore.Item::key)
+                .toList();
         var listing = new Listing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (String key : keys.descendingSet()) {
-            if (Manifest.isSnapshot(key) && keys.contains(Manifest.keyOf(key))) {
-                read(key, listing);
-            } else if (Manifest.isSnapshot(key)) {
-                listing.withoutManifest().add(key);
+        var unread = new SnapshotException(Reason.Timeout, "too many newer ones had to be read first");
+        try (var reader = new ReadAhead(store, unknown)) {
+            for (String key : files) {
+                var manifest = objects.get(Manifest.keyOf(key));
+                if (manifest == null) {
+                    listing.withoutManifest().add(key);
+                } else if (known.containsKey(manifest) || reader.covers(manifest.key())) {
+                    read(key, manifest, reader, listing);
+                } else {
+                    listing.unreadable().add(new Unreadable(key, unread));
+                }
             }
         }
         return listing;
@@ -125,10 +159,13 @@ public final class Catalog {
         return item.size() == PLACEHOLDER.length() && item.key().endsWith(Manifest.SNAPSHOT);
     }
 
-    private void read(String key, Listing listing) {
-        var name = Manifest.keyOf(key);
+    private void read(String key, SnapshotStore.Item object, ReadAhead reader, Listing listing) {
         try {
-            store.get(name).map(json -> Manifest.parse(name, json)).ifPresent(manifest -> {
+            var found = Optional.ofNullable(known.get(object))
+                    .or(() -> reader.get(object.key())
+                            .map(json -> Manifest.parse(object.key(), json).withoutResource()));
+            found.ifPresent(manifest -> {
+                known.put(object, manifest);
                 if (key.endsWith(Manifest.SNAPSHOT + manifest.suffix())) {
                     listing.snapshots().add(new Snapshot(key, manifest));
                 } else {
@@ -202,12 +239,13 @@ public final class Catalog {
 
     /** The manifest goes first: what is left after a crash does not count as a snapshot. A file under a hold gets it back. */
     private void delete(Snapshot snapshot) {
+        var manifest = store.get(Manifest.keyOf(snapshot.key()));
         store.delete(Manifest.keyOf(snapshot.key()));
         try {
             store.delete(snapshot.key());
         } catch (SnapshotException e) {
             if (e.reason() == Reason.StoreRefused || e.reason() == Reason.AccessDenied) {
-                store.put(Manifest.keyOf(snapshot.key()), snapshot.manifest().json());
+                manifest.ifPresent(json -> store.putOnce(Manifest.keyOf(snapshot.key()), json));
             }
             throw e;
         }

@@ -113,6 +113,25 @@ public record Manifest(
         }
     }
 
+    Manifest withoutResource() {
+        return new Manifest(
+                format,
+                cluster,
+                clusterId,
+                takenAt,
+                sizeBytes,
+                sha256,
+                revision,
+                version,
+                verified,
+                verification,
+                null,
+                owner,
+                clusterUid,
+                encoding,
+                extra);
+    }
+
     public Instant time() {
         return Instant.parse(takenAt);
     }

@@ -78,7 +78,8 @@ public final class SaveCommand {
             var result = saved.manifest().result(store, saved.key());
             // the snapshot itself is good, whatever fails from here on
             var owners = command.deleteOld(new Catalog(store, cluster), saved, keep, maxAge, result);
-            if (!encoding.keys().isEmpty()) {
+            // an uploader knows the keys without reading all manifests again
+            if (!encoding.keys().isEmpty() && !arguments.command().equals("follow")) {
                 command.reportKeys(saved.manifest(), result);
             }
             for (String owner : owners) {
@@ -214,7 +215,7 @@ public final class SaveCommand {
                         isPlain() ? null : new Manifest.Encoded(encoding.suffix(), sent.storedBytes(), encoding.keys()),
                         arguments.has("--extra") ? true : null);
                 progress.check();
-                store.put(Manifest.keyOf(key), manifest.json());
+                store.putOnce(Manifest.keyOf(key), manifest.json());
                 return new Catalog.Snapshot(key, manifest);
             }
             System.err.println("the snapshot is taken again: " + verification.explanation());
@@ -264,12 +265,12 @@ public final class SaveCommand {
     /** The placeholder comes first, because it marks an encoded file as one to delete if this process is killed. */
     private void complete(SnapshotStore.Upload upload, String key) {
         if (isPlain()) {
-            upload.complete();
+            store.writeOnce(key, upload::complete);
             return;
         }
-        store.put(Encoding.stripSuffix(key), Catalog.PLACEHOLDER.getBytes(StandardCharsets.UTF_8));
+        store.putOnce(Encoding.stripSuffix(key), Catalog.PLACEHOLDER.getBytes(StandardCharsets.UTF_8));
         try {
-            upload.complete();
+            store.writeOnce(key, upload::complete);
         } catch (SnapshotException e) {
             discard(key);
             throw e;

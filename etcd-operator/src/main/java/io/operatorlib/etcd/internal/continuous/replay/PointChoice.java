@@ -28,12 +28,16 @@ import org.jspecify.annotations.Nullable;
  * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
  */
 record PointChoice(StoredChanges stored, List<String> own, SegmentSource source) {
-    /** @param time at which the cluster had that revision; null if it is not known yet */
+    /**
+     * @param time at which the cluster had that revision; null if it is not known yet
+     * @param small the keys of the segments to read ahead
+     */
     record Point(
             Chain chain,
             Snapshot base,
             long revision,
-            @Nullable Instant time) {}
+            @Nullable Instant time,
+            List<String> small) {}
 
     /** @param named whether the user has named a snapshot, and with it the etcd cluster */
     Point chooseLatest(boolean named) {
@@ -60,7 +64,12 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 .filter(any -> any.last() == chain.last() && any.from() != null)
                 .map(Segment::until)
                 .max(Comparator.naturalOrder());
-        return new Point(chain, newest, chain.last(), time.orElse(null));
+        return new Point(
+                chain,
+                newest,
+                chain.last(),
+                time.orElse(null),
+                stored.findSmall(chain, newest.manifest().revision()));
     }
 
     /** Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. */
@@ -162,7 +171,12 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                                 any -> time == null || !any.manifest().time().isAfter(time))
                         .thenComparing(any -> any.manifest().time()))
                 .orElseThrow();
-        return new Point(chain, base, revision, time);
+        return new Point(
+                chain,
+                base,
+                revision,
+                time,
+                stored.findSmall(chain, base.manifest().revision()));
     }
 
     /** Another cluster of the same name is taken only if it is the only one, and ended before this one began. */

@@ -2,8 +2,12 @@ package io.operatorlib.etcd.internal.continuous.replay;
 
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Progress;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.store.ReadAhead;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -11,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +56,15 @@ final class Replay {
                 : point.time();
     }
 
-    static Result run(PointChoice.Point point, KeyHistory history, SegmentSource source) throws IOException {
+    static Result run(
+            PointChoice.Point point, KeyHistory history, SnapshotStore store, Encoding encoding, Progress progress)
+            throws IOException {
         var replay = new Replay(point, history);
         if (replay.reached < point.revision() || !point.base().manifest().verified()) {
-            replay.appendSegments(source);
+            try (var ahead = new ReadAhead(store, point.small())) {
+                replay.appendSegments(SegmentSource.of(
+                        store, encoding, progress, key -> ahead.covers(key) ? ahead.get(key) : Optional.empty()));
+            }
         }
         return replay.prove();
     }

@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -51,6 +52,8 @@ public final class ReplayCommand {
     private final Arguments arguments;
     private final Progress progress;
     private final SnapshotStore store;
+    private final Catalog catalog;
+    private final Encoding encoding;
     private final SegmentSource source;
     private final Optional<String> namedSnapshot;
     private final Instant began = Instant.now();
@@ -60,7 +63,9 @@ public final class ReplayCommand {
         this.progress = progress;
         this.store = store;
         this.namedSnapshot = namedSnapshot;
-        source = SegmentSource.of(store, arguments.readEncoding(), progress);
+        catalog = new Catalog(store, arguments.cluster());
+        encoding = arguments.readEncoding();
+        source = SegmentSource.of(store, encoding, progress, key -> Optional.empty());
     }
 
     public static JsonObject run(Arguments arguments, Progress progress) {
@@ -158,7 +163,7 @@ public final class ReplayCommand {
     }
 
     private StoredChanges list(boolean ofOwner) {
-        var all = new Catalog(store, arguments.cluster()).list();
+        var all = catalog.list();
         var listing = namedSnapshot
                 .map(key -> new Catalog.Listing(
                         all.snapshots().stream()
@@ -179,10 +184,8 @@ public final class ReplayCommand {
                                     .map(text -> ": " + text)
                                     .orElse("; correct the path, or the name of the cluster or of the snapshot"));
         }
-        return new StoredChanges(
-                listing,
-                StoredChanges.list(store, arguments.cluster(), namedSnapshot.isPresent() ? all : listing)
-                        .segments());
+        return StoredChanges.list(store, arguments.cluster(), namedSnapshot.isPresent() ? all : listing)
+                .after(listing);
     }
 
     private JsonObject replay(PointChoice.Point point, Path into) throws IOException {
@@ -196,7 +199,7 @@ public final class ReplayCommand {
                     new LaterChanges(arguments, progress));
             try (var snapshot = new DatabaseReader(base);
                     var history = new KeyHistory(snapshot, scratch)) {
-                var replayed = Replay.run(point, history, source);
+                var replayed = Replay.run(point, history, store, encoding, progress);
                 var file = scratch.resolve("replayed.db");
                 history.writeSnapshot(point.revision(), file);
                 progress.check();

@@ -8,8 +8,12 @@ import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Reads segments. */
 @FunctionalInterface
@@ -17,11 +21,16 @@ interface SegmentSource {
     /** Passes on the entries, and then throws a {@link SnapshotException} if they were not the whole segment. */
     void read(Segment segment, Consumer<LogEntry> each);
 
-    static SegmentSource of(SnapshotStore store, Encoding encoding, Progress progress) {
+    /** @param inMemory the content for a key; empty to stream it from the store */
+    static SegmentSource of(
+            SnapshotStore store, Encoding encoding, Progress progress, Function<String, Optional<byte[]>> inMemory) {
         return (segment, each) -> {
             progress.check();
             String url = store.url(segment.key());
-            try (var in = encoding.decode(url, store.open(segment.key()))) {
+            var stored = inMemory.apply(segment.key())
+                    .<InputStream>map(ByteArrayInputStream::new)
+                    .orElseGet(() -> store.open(segment.key()));
+            try (var in = encoding.decode(url, stored)) {
                 SegmentReader.read(segment, in, each);
             } catch (SegmentReader.DamagedException e) {
                 throw new SnapshotException(

@@ -8,21 +8,50 @@ import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The snapshots and the segments of one cluster in a store, as they were listed. */
-public record StoredChanges(Catalog.Listing listing, List<Segment> segments) {
+/**
+ * The snapshots and the segments of one cluster in a store, as they were listed.
+ *
+ * @param large the segments that are not read ahead, but streamed
+ */
+public record StoredChanges(Catalog.Listing listing, List<Segment> segments, Set<Segment> large) {
+    /** Limits the memory for reading ahead to 16 MiB. */
+    private static final long LARGE = 1 << 20;
+
     /** Lists the segments of all backups that have a snapshot in the listing. */
     public static StoredChanges list(SnapshotStore store, String cluster, Catalog.Listing listing) {
         var segments = new ArrayList<Segment>();
+        var large = new HashSet<Segment>();
         listing.snapshots().stream()
                 .flatMap(snapshot -> Stream.ofNullable(snapshot.manifest().owner()))
                 .map(owner -> Catalog.locateChanges(cluster, owner))
                 .distinct()
-                .forEach(folder ->
-                        store.scan(folder, item -> Segment.parse(item.key()).ifPresent(segments::add)));
-        return new StoredChanges(listing, segments);
+                .forEach(folder -> store.scan(
+                        folder,
+                        item -> Segment.parse(item.key()).ifPresent(segment -> {
+                            segments.add(segment);
+                            if (item.size() > LARGE) {
+                                large.add(segment);
+                            }
+                        })));
+        return new StoredChanges(listing, segments, large);
+    }
+
+    /** The same changes, to be replayed from other snapshots. */
+    StoredChanges after(Catalog.Listing snapshots) {
+        return new StoredChanges(snapshots, segments, large);
+    }
+
+    /** The keys of the small segments that follow a revision in a chain, in their order. */
+    List<String> findSmall(Chain chain, long revision) {
+        return chain.segments().stream()
+                .filter(any -> any.last() >= revision && !large.contains(any))
+                .map(Segment::key)
+                .toList();
     }
 
     public List<Period> periods() {

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
+import com.google.common.collect.Streams;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
@@ -29,6 +30,7 @@ final class Inventory {
     private List<Manifest> snapshots = List.of();
     private @Nullable List<Periods.Chain> chains;
     private boolean known;
+    private boolean partial;
     private int listing;
 
     /** The room that a replay needs for a segment, and the number of the last listing during which it was seen. */
@@ -57,7 +59,9 @@ final class Inventory {
         segments.put(segment, new Entry(before == null ? estimate : before.weight(), listing));
     }
 
-    synchronized void endListing(List<Manifest> manifests, Map<Instant, List<String>> listedKeys) {
+    /** @param olderFollow whether only the newest snapshots are known yet */
+    synchronized void endListing(List<Manifest> manifests, Map<Instant, List<String>> listedKeys, boolean olderFollow) {
+        partial = olderFollow;
         segments.values().removeIf(entry -> entry.listing() != listing);
         keys.putAll(listedKeys);
         snapshots = manifests;
@@ -177,11 +181,12 @@ final class Inventory {
         return unused;
     }
 
-    /** For the encrypted files, the different sets of keys. Any key of its set opens a file. */
-    synchronized List<List<String>> keySets() {
-        return Stream.concat(
+    /** For the encrypted files, the different sets of keys. Any key of its set opens a file. An unknown file may need each present key. */
+    synchronized List<List<String>> keySets(List<String> present) {
+        return Streams.concat(
                         snapshots.stream().map(Manifest::keys),
-                        segments.keySet().stream().map(segment -> keysAt(segment.until())))
+                        segments.keySet().stream().map(segment -> keysAt(segment.until())),
+                        present.stream().filter(any -> partial).map(List::of))
                 .filter(set -> !set.isEmpty())
                 .distinct()
                 .toList();

@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -12,8 +13,11 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +28,22 @@ final class Keeper {
     /** A replay needs disk for all changes since its snapshot. */
     static final long MAX_REPLAY_BYTES = 1L << 30;
 
-    /** More than a day has. A replay makes a request for each, and retention deletes only up to a snapshot. */
+    /** More than a day has. A replay reads them in a minute at 50 ms a request, and retention deletes only up to a snapshot. */
     private static final int MAX_REPLAY_SEGMENTS = 20_000;
 
     /** One request, which shows whether the schedule has added or deleted a snapshot. */
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(15);
 
-    /** A request for each manifest and for each 1,000 segments. It shows files that were lost. */
+    /** A request for each note and for each 1,000 segments. It shows files that were lost. */
     private static final Duration BETWEEN_LISTINGS = Duration.ofMinutes(15);
 
     private static final Duration STORE_WORK = Duration.ofMinutes(2);
+
+    /** No change is recorded before the first listing has ended, and only the newest snapshots tell where to go on. */
+    private static final int FIRST_MANIFESTS = 200;
+
+    /** In each further listing. At 200 ms a request, they take a fifth of {@link #STORE_WORK}. */
+    private static final int MORE_MANIFESTS = 2000;
 
     /** The pause doubles with each snapshot, so that users who change all the time do not fill the store. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
@@ -72,7 +82,13 @@ final class Keeper {
     private final Pause snapshotPause;
     private final Pause calm;
     private final Deque<Segment> expired = new ArrayDeque<>();
+    private final Map<SnapshotStore.Item, Manifest> manifests = new HashMap<>();
     private List<SnapshotStore.Item> files = List.of();
+    private List<SnapshotStore.Item> listedNotes = List.of();
+
+    /** Whether the last listing has left manifests for the next one. */
+    private boolean partial;
+
     private List<String> storedUsers = List.of();
     private boolean retentionIsDue;
     private String snapshotsOf = "";
@@ -100,11 +116,11 @@ final class Keeper {
 
     /** Brings the inventory up to date, if that is due. */
     void check() {
-        if (checkPause.isOver()) {
+        if (checkPause.isOver() || partial) {
             session.use(STORE_WORK, store -> {
                 var present = store.list(cluster);
-                if (listingPause.isOver() || !present.equals(files)) {
-                    list(store);
+                if (listingPause.isOver() || partial || !present.equals(files)) {
+                    list(store, present);
                     files = present;
                     listingPause.start(BETWEEN_LISTINGS);
                 }
@@ -119,23 +135,34 @@ final class Keeper {
         check();
     }
 
-    private void list(SnapshotStore store) {
+    private void list(SnapshotStore store, List<SnapshotStore.Item> present) {
         expired.clear();
         retentionIsDue = false;
         inventory.beginListing();
         var notes = new Notes(store, inventory.folder());
-        storedUsers = notes.readUsers();
+
         var others = new ArrayList<SnapshotStore.Item>();
         store.scan(
                 inventory.folder(),
                 item -> Segment.parse(item.key())
                         .ifPresentOrElse(segment -> inventory.addListed(segment, item.size()), () -> others.add(item)));
-        var listing = new Catalog(store, cluster).list();
+        listedNotes = others;
+        storedUsers = notes.readUsers(others);
+        var keys = notes.readKeys(others);
+        var known = Set.copyOf(manifests.keySet());
+        var listing = new Catalog(store, cluster, manifests)
+                .list(present, known.isEmpty() ? FIRST_MANIFESTS : MORE_MANIFESTS);
+        partial = !listing.unreadable().isEmpty() && !known.containsAll(manifests.keySet());
         var own = listing.snapshots().stream()
                 .filter(any -> owner.equals(any.manifest().owner()))
                 .toList();
-        inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), notes.readKeys(others));
-        listing.passedOver().ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
+        if (partial && own.isEmpty()) {
+            return;
+        }
+        inventory.endListing(own.stream().map(Catalog.Snapshot::manifest).toList(), keys, partial);
+        listing.passedOver()
+                .filter(any -> !partial)
+                .ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
         retentionIsDue = !own.isEmpty() && Retention.isCertain(listing, own.get(0));
     }
 
@@ -162,7 +189,9 @@ final class Keeper {
             inventory.remove(expired.removeFirst());
         }
         if (expired.isEmpty()) {
-            inventory.removeUnusedKeys().forEach(new Notes(store, inventory.folder())::deleteKeys);
+            var notes = new Notes(store, inventory.folder());
+            inventory.removeUnusedKeys().forEach(notes::deleteKeys);
+            notes.deleteFormerUsers(listedNotes);
             store.deleteUnfinished(inventory.folder(), clock.instant().minus(ABANDONED));
         }
     }
@@ -229,7 +258,7 @@ final class Keeper {
         try {
             snapshot.run();
             if (!users.equals(storedUsers)) {
-                session.use(STORE_WORK, store -> new Notes(store, inventory.folder()).writeUsers(users));
+                session.use(STORE_WORK, store -> new Notes(store, inventory.folder()).writeUsers(listedNotes, users));
             }
         } catch (SnapshotException e) {
             snapshotFailure = e;

@@ -8,8 +8,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,18 +22,29 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code keys-MILLISECONDS.json}: the public keys of the segments that end from then on. A file of age does not name them.
- *   <li>{@code users.json}: the cluster's ID and the version of its users, before the last snapshot that an uploader took.
+ *   <li>{@code users.json}, then {@code users-1.json} and so on: the cluster's ID and the version of its users, before a snapshot that
+ *       an uploader took. The highest number counts.
  * </ul>
+ *
+ * <p>No note is ever overwritten, because a store with a retention policy refuses that.
  */
 record Notes(SnapshotStore store, String folder) {
     private static final Pattern KEYS = Pattern.compile(".*/keys-(\\d{1,15})\\.json");
+
+    private static final Pattern USERS = Pattern.compile(".*/users(?:-(\\d{1,15}))?\\.json");
 
     private String keysFile(Instant since) {
         return folder + "/keys-" + since.toEpochMilli() + ".json";
     }
 
-    private String usersFile() {
-        return folder + "/users.json";
+    /** The notes of users in a listing, by their numbers. */
+    private static NavigableMap<Long, String> findUsers(List<SnapshotStore.Item> listing) {
+        var notes = new TreeMap<Long, String>();
+        listing.stream()
+                .map(item -> USERS.matcher(item.key()))
+                .filter(Matcher::matches)
+                .forEach(name -> notes.put(name.group(1) == null ? 0 : Long.parseLong(name.group(1)), name.group()));
+        return notes;
     }
 
     Map<Instant, List<String>> readKeys(List<SnapshotStore.Item> listing) {
@@ -53,20 +67,28 @@ record Notes(SnapshotStore store, String folder) {
     }
 
     void deleteAll() {
-        readKeys(store.list(folder)).keySet().forEach(this::deleteKeys);
-        store.delete(usersFile());
+        var listing = store.list(folder);
+        readKeys(listing).keySet().forEach(this::deleteKeys);
+        findUsers(listing).values().forEach(store::delete);
     }
 
-    List<String> readUsers() {
-        return read(usersFile()).orElse(List.of());
+    List<String> readUsers(List<SnapshotStore.Item> listing) {
+        return Optional.ofNullable(findUsers(listing).lastEntry())
+                .flatMap(last -> read(last.getValue()))
+                .orElse(List.of());
     }
 
-    void writeUsers(List<String> users) {
-        write(usersFile(), users);
+    void writeUsers(List<SnapshotStore.Item> listing, List<String> users) {
+        var notes = findUsers(listing);
+        write(folder + "/users" + (notes.isEmpty() ? "" : "-" + (notes.lastKey() + 1)) + ".json", users);
+    }
+
+    void deleteFormerUsers(List<SnapshotStore.Item> listing) {
+        findUsers(listing).descendingMap().values().stream().skip(1).forEach(store::delete);
     }
 
     private void write(String key, List<String> values) {
-        store.put(key, new Gson().toJson(values).getBytes(StandardCharsets.UTF_8));
+        store.putOnce(key, new Gson().toJson(values).getBytes(StandardCharsets.UTF_8));
     }
 
     /** A damaged note counts as missing, because it must not stop the backup. */

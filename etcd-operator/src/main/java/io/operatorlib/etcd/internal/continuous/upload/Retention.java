@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the segments that no kept snapshot precedes, or that are too many. A chain only ever loses its beginning, up to a snapshot. */
@@ -79,17 +81,25 @@ public final class Retention {
     }
 
     private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments) {
+        // whatever a snapshot precedes, the first one of its cluster precedes too
+        var first = bases.stream()
+                .collect(Collectors.toMap(
+                        Manifest::clusterId,
+                        any -> any,
+                        BinaryOperator.minBy(
+                                Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::time))));
         return segments.stream()
-                .filter(segment -> bases.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
+                .filter(segment -> {
+                    var base = first.get(segment.clusterId());
+                    return base == null || !precedes(base, segment);
+                })
                 .sorted(Comparator.comparing(Segment::until));
     }
 
     /** An idle cluster stays at one revision, so there the time decides. A segment stays until its successor is surely stored. */
     private static boolean precedes(Manifest snapshot, Segment segment) {
-        return snapshot.clusterId().equals(segment.clusterId())
-                && (snapshot.revision() < segment.last()
-                        || (snapshot.revision() == segment.last()
-                                && snapshot.time()
-                                        .isBefore(segment.until().plus(Recording.WITHOUT_CHANGES.multipliedBy(2)))));
+        return snapshot.revision() < segment.last()
+                || (snapshot.revision() == segment.last()
+                        && snapshot.time().isBefore(segment.until().plus(Recording.WITHOUT_CHANGES.multipliedBy(2))));
     }
 }

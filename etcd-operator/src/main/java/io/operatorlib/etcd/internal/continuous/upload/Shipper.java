@@ -33,6 +33,11 @@ record Shipper(Spool spool, StoreSession session, Inventory inventory) {
             new Notes(store, segment.folder()).writeKeys(segment.until(), next.keys());
             inventory.addKeys(segment.until(), next.keys());
         }
+        store.writeOnce(segment.key(), () -> send(next, store));
+    }
+
+    private void send(Spool.Finished next, SnapshotStore store) {
+        var segment = next.segment();
         try {
             var in = Channels.newInputStream(next.file().position(0));
             if (next.size() <= AT_ONCE) {

@@ -170,7 +170,7 @@ final class Uploader {
         } catch (SnapshotException e) {
             failure = Optional.of(e);
         }
-        var keys = KeyNeeds.of(present, inventory.keySets());
+        var keys = KeyNeeds.of(present, inventory.keySets(present));
         return new UploaderReport(
                 recording.map(Recording::clusterId).orElse(null),
                 recording.map(Recording::received).orElse(0L),

@@ -52,6 +52,33 @@ public interface SnapshotStore extends AutoCloseable {
     /** Writes a small object at once. */
     void put(String key, byte[] content);
 
+    /**
+     * Writes an object whose key always stands for the same content. If the reply to an upload is lost, the upload is repeated, and a
+     * store that overwrites nothing refuses that. So a refusal counts as success if the object exists.
+     */
+    default void writeOnce(String key, Runnable write) {
+        try {
+            write.run();
+        } catch (SnapshotException e) {
+            if (e.reason() != SnapshotException.Reason.StoreRefused
+                    && e.reason() != SnapshotException.Reason.AccessDenied) {
+                throw e;
+            }
+            try (var in = open(key)) {
+                if (in.read() < 0) {
+                    throw e;
+                }
+            } catch (IOException | SnapshotException missing) {
+                throw e;
+            }
+        }
+    }
+
+    /** {@link #put}, as {@link #writeOnce} describes. */
+    default void putOnce(String key, byte[] content) {
+        writeOnce(key, () -> put(key, content));
+    }
+
     /** Opens an object. Reading it may throw an {@link IOException}, which {@link #failed} translates. */
     InputStream open(String key);
 

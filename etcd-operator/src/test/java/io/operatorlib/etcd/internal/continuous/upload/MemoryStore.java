@@ -13,13 +13,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A store for small objects, which a test can make fail. */
-final class MemoryStore implements SnapshotStore {
-    final NavigableMap<String, byte[]> objects = new TreeMap<>();
+/**
+ * A store for small objects, which a test can make fail. Like a bucket with a retention policy, it overwrites nothing. It loses the
+ * reply to every third upload, so the client repeats that upload and is refused.
+ */
+public final class MemoryStore implements SnapshotStore {
+    private static final int PAGE = 1000;
+
+    public final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
 
     /** Listed instead of the true sizes. */
     final Map<String, Long> sizes = new HashMap<>();
@@ -30,7 +35,13 @@ final class MemoryStore implements SnapshotStore {
     boolean refusesListing;
     boolean refusesDeletion;
 
+    /** Runs for each request, on the thread that makes it. */
+    public Runnable onRequest = () -> {};
+
+    private int uploads;
+
     private void answer(boolean refused) {
+        onRequest.run();
         if (failure != null || refused) {
             throw new SnapshotException(Objects.requireNonNullElse(failure, Reason.AccessDenied), "the store fails");
         }
@@ -39,7 +50,9 @@ final class MemoryStore implements SnapshotStore {
     @Override
     public void put(String key, byte[] content) {
         answer(false);
-        objects.put(key, content);
+        if (objects.putIfAbsent(key, content) != null || ++uploads % 3 == 0) {
+            throw new SnapshotException(Reason.StoreRefused, "the object is locked");
+        }
     }
 
     @Override
@@ -50,17 +63,22 @@ final class MemoryStore implements SnapshotStore {
 
     @Override
     public InputStream open(String key) {
-        return new ByteArrayInputStream(get(key).orElseThrow());
+        return new ByteArrayInputStream(
+                get(key).orElseThrow(() -> new SnapshotException(Reason.SnapshotMissing, "no such object")));
     }
 
     @Override
     public void scan(String folder, Consumer<SnapshotStore.Item> each) {
         answer(refusesListing);
-        objects.entrySet().stream()
+        var items = objects.entrySet().stream()
                 .filter(any -> any.getKey().startsWith(folder) && any.getKey().lastIndexOf('/') == folder.length())
                 .map(any -> new SnapshotStore.Item(
                         any.getKey(), sizes.getOrDefault(any.getKey(), (long) any.getValue().length), Instant.EPOCH))
-                .forEach(each);
+                .toList();
+        for (int listed = PAGE; listed < items.size(); listed += PAGE) {
+            answer(refusesListing);
+        }
+        items.forEach(each);
     }
 
     @Override

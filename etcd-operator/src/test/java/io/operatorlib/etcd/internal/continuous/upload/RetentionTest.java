@@ -10,6 +10,7 @@ import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.encoding.TestKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +34,7 @@ final class RetentionTest {
         rig.takeSnapshot();
         rig.write(18);
         before = rig.segments();
+        rig.latency = Duration.ofMillis(100);
     }
 
     @AfterEach
@@ -57,7 +59,7 @@ final class RetentionTest {
     void nothingIsDeletedInDoubt(String doubt) {
         String manifest = Manifest.keyOf(rig.snapshots.get(0));
         switch (doubt) {
-            case "damaged manifest" -> rig.store.put(manifest, new byte[] {'{'});
+            case "damaged manifest" -> rig.store.objects.put(manifest, new byte[] {'{'});
             case "lost manifest" -> rig.store.delete(manifest);
             case "no listing" -> {
                 rig.deleteSnapshot(0);
@@ -80,7 +82,7 @@ final class RetentionTest {
         var last = before.get(before.size() - 1);
         for (int i = 1; i <= 125_000; i++) {
             var idle = new Segment(last.folder(), last.clusterId(), 41, 41, rig.now, rig.now.plusSeconds(5), "");
-            rig.store.put(idle.key(), new byte[0]);
+            rig.store.objects.put(idle.key(), new byte[0]);
             rig.now = idle.until();
         }
         rig.idle(3);

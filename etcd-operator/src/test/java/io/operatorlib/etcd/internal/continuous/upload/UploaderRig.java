@@ -15,6 +15,7 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An uploader between a {@link FakeEtcd} and a {@link MemoryStore}, in one thread and in fake time. */
 final class UploaderRig implements AutoCloseable {
@@ -40,8 +42,15 @@ final class UploaderRig implements AutoCloseable {
     private final Path folder;
     private Spool spool;
 
+    /** The requests to the store that the clock has not counted yet. */
+    final AtomicInteger requests = new AtomicInteger();
+
+    /** For which each request holds up all tasks. */
+    Duration latency = Duration.ZERO;
+
     UploaderRig(Path folder) {
         this.folder = folder;
+        store.onRequest = requests::incrementAndGet;
         start(Spool.MAX_BYTES);
     }
 
@@ -89,8 +98,8 @@ final class UploaderRig implements AutoCloseable {
                 snapshotsAreVerified,
                 "owner",
                 OWNER);
-        store.put(key, new byte[0]);
-        store.put(Manifest.keyOf(key), new Gson().toJson(manifest).getBytes(StandardCharsets.UTF_8));
+        store.objects.put(key, new byte[0]);
+        store.objects.put(Manifest.keyOf(key), new Gson().toJson(manifest).getBytes(StandardCharsets.UTF_8));
         snapshots.add(key);
     }
 
@@ -112,11 +121,18 @@ final class UploaderRig implements AutoCloseable {
             eachSecond.run();
             now = now.plusSeconds(1);
             List.of(Uploader.Task.FOLLOW, Uploader.Task.INSPECT, Uploader.Task.KEEP)
-                    .forEach(uploader::step);
-            while (uploader.step(Uploader.Task.SHIP).isZero()) {
+                    .forEach(this::step);
+            while (step(Uploader.Task.SHIP).isZero()) {
                 // until the spool is empty, or the store fails
             }
         }
+    }
+
+    Duration step(Uploader.Task task) {
+        requests.set(0);
+        var pause = uploader.step(task);
+        now = now.plus(latency.multipliedBy(requests.get()));
+        return pause;
     }
 
     UploaderReport report() {

@@ -8,6 +8,7 @@ import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -147,6 +148,7 @@ final class UploaderTest {
 
     @Test
     void underRandomFaultsAllEventsAreStoredAndNoTimeIsWrong() throws IOException {
+        rig.latency = Duration.ofMillis(100);
         var random = new Random(1);
         var written = new HashMap<Long, Instant>();
         rig.run(3000, () -> {
@@ -375,5 +377,56 @@ final class UploaderTest {
         rig.write(30);
 
         assertThat(rig.uploader.findLastingRefusal()).isPresent();
+    }
+
+    @Test
+    void eachChangeOfUsersCausesOneSnapshotInAStoreThatNeitherOverwritesNorDeletes() {
+        rig.store.refusesDeletion = true;
+        rig.latency = Duration.ofMillis(100);
+        for (String users : List.of("on 1", "on 2", "on 3")) {
+            etcd.users = users;
+            rig.write(60);
+            rig.restart(Spool.MAX_BYTES);
+        }
+        rig.write(60);
+
+        assertThat(rig.snapshots).hasSize(1 + 3);
+        assertThat(rig.report().reason()).isNull();
+    }
+
+    @Test
+    void onlyTheLastNoteOfUsersIsKept() {
+        rig.run(20, () -> etcd.users = rig.now.toString());
+        rig.idle(60);
+
+        assertThat(rig.store.objects.keySet())
+                .filteredOn(key -> key.contains("/users"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aNewUploaderRecordsWithinHalfAMinuteBesideTenThousandSnapshotsAndReadsEachManifestOnce() {
+        for (int hour = 0; hour < 10_000; hour++) {
+            rig.now = rig.now.plusSeconds(3600);
+            rig.takeSnapshot();
+        }
+        rig.restart(Spool.MAX_BYTES);
+        rig.latency = Duration.ofMillis(50);
+        var started = rig.now;
+
+        etcd.write();
+        List.of(Uploader.Task.KEEP, Uploader.Task.FOLLOW, Uploader.Task.FOLLOW, Uploader.Task.SHIP)
+                .forEach(rig::step);
+        rig.now = rig.now.plusSeconds(5);
+        List.of(Uploader.Task.FOLLOW, Uploader.Task.SHIP).forEach(rig::step);
+
+        assertThat(rig.report().storedRevision()).isEqualTo(2);
+        assertThat(rig.now).isBefore(started.plusSeconds(30));
+
+        rig.idle(6);
+        rig.takeSnapshot();
+        rig.now = rig.now.plusSeconds(15);
+        rig.step(Uploader.Task.KEEP);
+        assertThat(rig.requests).hasValueBetween(1, 50);
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.log;
 
+import io.operatorlib.etcd.internal.continuous.log.Histories.History;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,14 +15,18 @@ public final class Periods {
     private Periods() {}
 
     /** A snapshot from which a replay can start. */
-    public record Base(String clusterId, long revision) {}
+    public record Base(History history, long revision) {}
 
     /**
      * A snapshot and the segments that follow it without a gap.
      *
      * @param segments in the order of their first revisions
      */
-    public record Chain(String clusterId, long first, long last, List<Segment> segments) {
+    public record Chain(History history, long first, long last, List<Segment> segments) {
+        public String clusterId() {
+            return history.clusterId();
+        }
+
         public boolean contains(long revision) {
             return first <= revision && revision <= last;
         }
@@ -34,7 +39,7 @@ public final class Periods {
                 var start = run.get(0);
                 long fromRevision = Math.max(first, start.after());
                 if (fromRevision > next) {
-                    periods.add(new Period(clusterId, next, fromRevision - 1, null, null));
+                    periods.add(new Period(clusterId(), next, fromRevision - 1, null, null));
                 }
                 next = run.stream().mapToLong(Segment::last).max().orElseThrow() + 1;
                 // a name does not tell when a snapshot within the segment was taken
@@ -43,10 +48,10 @@ public final class Periods {
                         .map(Segment::until)
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
-                periods.add(new Period(clusterId, fromRevision, next - 1, from.toString(), until.toString()));
+                periods.add(new Period(clusterId(), fromRevision, next - 1, from.toString(), until.toString()));
             }
             if (next <= last && !segments.isEmpty()) {
-                periods.add(new Period(clusterId, next, last, null, null));
+                periods.add(new Period(clusterId(), next, last, null, null));
             }
             return periods;
         }
@@ -69,8 +74,8 @@ public final class Periods {
     }
 
     /** The periods, the oldest first. */
-    public static List<Period> of(Collection<Base> snapshots, Collection<Segment> segments) {
-        return findChains(snapshots, segments).stream()
+    public static List<Period> of(Collection<Base> snapshots, Collection<Segment> segments, Histories histories) {
+        return findChains(snapshots, segments, histories).stream()
                 .filter(chain -> !chain.segments().isEmpty())
                 .sorted(Comparator.comparing(chain -> chain.segments().get(0).until()))
                 .flatMap(chain -> chain.periods().stream())
@@ -78,19 +83,20 @@ public final class Periods {
     }
 
     /** The longest chains. Each snapshot is in one of them. */
-    public static List<Chain> findChains(Collection<Base> snapshots, Collection<Segment> segments) {
+    public static List<Chain> findChains(
+            Collection<Base> snapshots, Collection<Segment> segments, Histories histories) {
         var waiting = segments.stream()
                 .sorted(Comparator.comparingLong(Segment::after).thenComparing(Segment::until))
-                .collect(Collectors.groupingBy(Segment::clusterId, Collectors.toCollection(ArrayDeque::new)));
+                .collect(Collectors.groupingBy(histories::of, Collectors.toCollection(ArrayDeque::new)));
         var chains = new ArrayList<Chain>();
-        var reached = new HashMap<String, Long>();
+        var reached = new HashMap<History, Long>();
         for (var base : snapshots.stream()
                 .sorted(Comparator.comparingLong(Base::revision))
                 .toList()) {
-            if (base.revision() <= reached.getOrDefault(base.clusterId(), -1L)) {
+            if (base.revision() <= reached.getOrDefault(base.history(), -1L)) {
                 continue;
             }
-            var queue = waiting.getOrDefault(base.clusterId(), new ArrayDeque<>());
+            var queue = waiting.getOrDefault(base.history(), new ArrayDeque<>());
             var following = new ArrayList<Segment>();
             long last = base.revision();
             while (!queue.isEmpty() && queue.getFirst().after() <= last) {
@@ -100,8 +106,8 @@ public final class Periods {
                     last = Math.max(last, segment.last());
                 }
             }
-            reached.put(base.clusterId(), last);
-            chains.add(new Chain(base.clusterId(), base.revision(), last, List.copyOf(following)));
+            reached.put(base.history(), last);
+            chains.add(new Chain(base.history(), base.revision(), last, List.copyOf(following)));
         }
         return chains;
     }

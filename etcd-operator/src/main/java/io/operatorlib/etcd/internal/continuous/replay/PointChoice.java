@@ -42,7 +42,15 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
     /** @param named whether the user has named a snapshot, and with it the etcd cluster */
     Point chooseLatest(boolean named) {
         var chains = stored.chains();
-        var newest = SnapshotChoice.of(omitUnneeded(chains), own).orElseThrow();
+        var candidates = omitUnneeded(chains);
+        var last = candidates.snapshots().get(0);
+        if (!named && !stored.histories().isLast(stored.historyOf(last))) {
+            throw new SnapshotException(
+                    Reason.TargetUnavailable,
+                    "the cluster was set back to earlier data, and no snapshot follows that. For a state from before, set the field snapshot, such as "
+                            + Catalog.name(last.key()));
+        }
+        var newest = SnapshotChoice.of(candidates, own).orElseThrow();
         var chain = chains.stream()
                 .filter(any -> stored.snapshotsOf(any).anyMatch(newest::equals))
                 .findFirst()
@@ -50,7 +58,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         var end = Comparators.max(findEnd(chain, newest), newest.manifest().time());
         var withSnapshot = chains.stream().map(Chain::clusterId).collect(Collectors.toSet());
         if (stored.segments().stream()
-                .anyMatch(any -> any.clusterId().equals(chain.clusterId())
+                .anyMatch(any -> stored.histories().of(any).equals(chain.history())
                         ? any.last() > chain.last()
                         : !named
                                 && !withSnapshot.contains(any.clusterId())
@@ -72,7 +80,10 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 stored.findSmall(chain, newest.manifest().revision()));
     }
 
-    /** Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. */
+    /**
+     * Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. Also leaves out the
+     * snapshots of a history that another one has replaced.
+     */
     private Catalog.Listing omitUnneeded(List<Chain> chains) {
         var snapshots = new ArrayList<>(stored.listing().snapshots());
         chains.stream()
@@ -81,6 +92,12 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 .flatMap(stored::snapshotsOf)
                 .filter(any -> !any.manifest().verified())
                 .forEach(snapshots::remove);
+        var continued = chains.stream()
+                .filter(chain -> stored.histories().isLast(chain.history()))
+                .map(Chain::clusterId)
+                .collect(Collectors.toSet());
+        snapshots.removeIf(any -> continued.contains(any.manifest().clusterId())
+                && !stored.histories().isLast(stored.historyOf(any)));
         return new Catalog.Listing(
                 snapshots, stored.listing().unreadable(), stored.listing().withoutManifest());
     }
@@ -194,7 +211,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         }
         throw new SnapshotException(
                 Reason.SnapshotAmbiguous,
-                "the snapshots are of different etcd clusters with the same name. Name the one to start from in the field snapshot: "
+                "the snapshots are of different etcd clusters with the same name, or of a cluster that was set back. Name the one to start from in the field snapshot: "
                         + points.stream()
                                 .limit(8)
                                 .map(point -> Catalog.name(point.base().key()) + " (cluster ID "

@@ -91,7 +91,9 @@ public final class FollowCommand {
         inspected = new GrpcSource(arguments.endpoints(), access, clock);
         shipping = new StoreSession(progress -> target.open(arguments.store(progress)));
         keeping = new StoreSession(progress -> target.open(arguments.store(progress)));
-        follower = new Follower(new GrpcSource(arguments.endpoints(), access, clock), inventory, spool, clock);
+        var history = new StoredHistory(
+                new StoreSession(progress -> target.open(arguments.store(progress))), inventory, encodings);
+        follower = new Follower(new GrpcSource(arguments.endpoints(), access, clock), history, spool, clock);
         uploader = new Uploader(
                 follower,
                 new Inspector(inspected, clock),

@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> It begins where the store's newest chain ends. Twice a second it makes a quorum read on the watched member, which
  * dates the changes and shows a member that hangs or is cut off. After a failure it finishes the open segment, and goes on with
  * another member. Where revisions are lost, a new recording begins at the present one, for which the {@link Keeper} takes a snapshot.
+ *
+ * <p><b>Guarantees.</b> A chain continues only on the same history. Each watch begins with the last recorded revision. If that is now
+ * another change, or if the cluster's revision is lower, a new history begins in the store.
+ *
+ * <p><b>Limits.</b> A last revision that no readable segment has cannot be compared. The chain then continues, and gets a snapshot.
  */
 final class Follower implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Follower.class.getName());
@@ -41,6 +46,7 @@ final class Follower implements AutoCloseable {
 
     private final Source etcd;
     private final Inventory inventory;
+    private final StoredHistory history;
     private final Spool spool;
     private final InstantSource clock;
     private final Pause readPause;
@@ -59,12 +65,16 @@ final class Follower implements AutoCloseable {
 
     private boolean afterGap;
 
-    /** The ID of a cluster whose revision has gone back. */
-    private String rewound = "";
+    /** Whether the watch has delivered an event. */
+    private boolean compared;
 
-    Follower(Source etcd, Inventory inventory, Spool spool, InstantSource clock) {
+    /** Whether the cluster has left the history of the recording. */
+    private boolean diverged;
+
+    Follower(Source etcd, StoredHistory history, Spool spool, InstantSource clock) {
         this.etcd = etcd;
-        this.inventory = inventory;
+        this.inventory = history.inventory();
+        this.history = history;
         this.spool = spool;
         this.clock = clock;
         this.readPause = new Pause(clock);
@@ -111,17 +121,15 @@ final class Follower implements AutoCloseable {
         newest = position.revision();
         var current = recording;
         if (current == null || !current.clusterId().equals(position.clusterId())) {
-            long end = Inventory.findNewest(stored, position.clusterId())
-                    .map(Periods.Chain::last)
-                    .orElse(newest);
-            current = begin(position.clusterId(), end, "start");
+            current = Inventory.findNewest(stored, position.clusterId())
+                    .map(this::resume)
+                    .orElseGet(() -> begin(position.clusterId(), newest, "start"));
         }
-        if (newest < current.received() || rewound.equals(current.clusterId())) {
-            rewound = current.clusterId();
-            throw new SnapshotException(
-                    Reason.AnotherCluster,
-                    "the etcd cluster " + rewound + " went back to before revision " + current.received()
-                            + " and kept its ID, so its changes do not continue the stored ones; back it up to another target");
+        diverged |= newest < current.received();
+        if (diverged) {
+            endWatch();
+            history.abandon(current, began);
+            current = begin(position.clusterId(), newest, "another-history");
         }
         if (watch == null && newest - current.received() > MAX_BACKLOG) {
             current = begin(position.clusterId(), newest, "backlog");
@@ -130,8 +138,20 @@ final class Follower implements AutoCloseable {
         return current;
     }
 
+    private Recording resume(Periods.Chain chain) {
+        var last = history.readLastChange(chain);
+        // all histories begin with the same empty revision
+        if (last.isEmpty() && chain.last() > 1 && newest > chain.last()) {
+            inventory.requireSnapshot(new Source.Position(chain.clusterId(), newest));
+        }
+        var next = begin(chain.clusterId(), chain.last(), "start");
+        last.ifPresent(next::follow);
+        return next;
+    }
+
     private Recording begin(String clusterId, long after, String cause) {
         endWatch();
+        diverged = false;
         leases.clear();
         fragmentsUntil = 0;
         LOG.info("recording changes clusterId=" + clusterId + " after=" + after + " cause=" + cause);
@@ -146,11 +166,19 @@ final class Follower implements AutoCloseable {
             // deletions
             long first = current.received() + (afterGap ? 1 : 0);
             afterGap = false;
+            compared = false;
             watch = etcd.watch(new Source.Position(current.clusterId(), first), fragmentsUntil > 0);
             silence.start(MAX_SILENCE);
         }
         var batches = watch.take();
         var state = watch.state();
+        var first = batches.stream().flatMap(batch -> batch.events().stream()).findFirst();
+        if (!compared && first.filter(current::contradicts).isPresent()) {
+            diverged = true;
+            endWatch();
+            return;
+        }
+        compared |= first.isPresent();
         learnLeases(batches);
         for (var batch : batches) {
             if (!current.add(batch, leases)) {

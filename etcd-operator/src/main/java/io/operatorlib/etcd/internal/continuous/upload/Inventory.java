@@ -1,6 +1,8 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,12 @@ final class Inventory {
     private final NavigableMap<Instant, List<String>> keys = new TreeMap<>();
     private List<Manifest> snapshots = List.of();
     private @Nullable List<Periods.Chain> chains;
+    private Histories histories = Histories.UNBROKEN;
+
+    /** Those of the last history of each cluster. */
+    private List<Manifest> continued = List.of();
+
+    private Source.@Nullable Position required;
     private boolean known;
     private boolean partial;
     private int listing;
@@ -65,8 +74,54 @@ final class Inventory {
         segments.values().removeIf(entry -> entry.listing() != listing);
         keys.putAll(listedKeys);
         snapshots = manifests;
-        chains = null;
         known = true;
+        findContinued();
+    }
+
+    synchronized void add(Histories.Break found) {
+        if (!histories.breaks().contains(found)) {
+            histories = new Histories(Set.copyOf(Sets.union(histories.breaks(), Set.of(found))));
+            required = null;
+            findContinued();
+        }
+    }
+
+    private void findContinued() {
+        continued = snapshots.stream()
+                .filter(any -> histories.isLast(histories.at(any.clusterId(), any.time())))
+                .toList();
+        chains = null;
+    }
+
+    synchronized Histories histories() {
+        return histories;
+    }
+
+    /** The snapshots of the last history of a cluster, the newest first. */
+    synchronized List<Manifest> snapshotsOf(String clusterId) {
+        return continued.stream()
+                .filter(any -> any.clusterId().equals(clusterId))
+                .toList();
+    }
+
+    /** Asks for a snapshot with at least this revision. */
+    synchronized void requireSnapshot(Source.Position position) {
+        required = position;
+    }
+
+    synchronized boolean lacksRequiredSnapshot(String clusterId) {
+        var position = required;
+        return position != null
+                && position.clusterId().equals(clusterId)
+                && snapshotsOf(clusterId).stream().allMatch(any -> any.revision() < position.revision());
+    }
+
+    /** The end of the last segment of a cluster; 1970 if it has none. */
+    synchronized Instant findEnd(String clusterId) {
+        return findAfter(clusterId, 0)
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 
     synchronized void add(Segment segment, long weight) {
@@ -87,21 +142,22 @@ final class Inventory {
         return List.copyOf(segments.keySet());
     }
 
-    private List<Periods.Base> bases() {
-        return snapshots.stream()
-                .map(snapshot -> new Periods.Base(snapshot.clusterId(), snapshot.revision()))
+    private List<Periods.Base> bases(List<Manifest> manifests) {
+        return manifests.stream()
+                .map(any -> new Periods.Base(histories.at(any.clusterId(), any.time()), any.revision()))
                 .toList();
     }
 
+    /** Those that can be continued. */
     synchronized List<Periods.Chain> chains() {
         if (chains == null) {
-            chains = Periods.findChains(bases(), segments.keySet());
+            chains = Periods.findChains(bases(continued), segments.keySet(), histories);
         }
         return chains;
     }
 
     synchronized List<Period> periods() {
-        return Periods.of(bases(), segments.keySet());
+        return Periods.of(bases(snapshots), segments.keySet(), histories);
     }
 
     static Optional<Periods.Chain> findNewest(List<Periods.Chain> chains, String clusterId) {
@@ -124,8 +180,7 @@ final class Inventory {
 
     /** The room that a replay from the newest snapshot needs. */
     synchronized long weighReplay(String clusterId) {
-        long newest = snapshots.stream()
-                .filter(any -> any.clusterId().equals(clusterId))
+        long newest = snapshotsOf(clusterId).stream()
                 .mapToLong(Manifest::revision)
                 .max()
                 .orElse(0);
@@ -147,8 +202,7 @@ final class Inventory {
 
     /** Whether the latest state needs a file that none of these keys opens. */
     synchronized boolean needsOtherKeys(String clusterId, List<String> present) {
-        return snapshots.stream()
-                .filter(any -> any.clusterId().equals(clusterId))
+        return snapshotsOf(clusterId).stream()
                 .limit(1)
                 .flatMap(newest -> Stream.concat(
                         Stream.of(newest.keys()),
@@ -157,8 +211,9 @@ final class Inventory {
     }
 
     private Stream<Segment> findAfter(String clusterId, long revision) {
+        var last = histories.at(clusterId, Instant.MAX);
         return segments.keySet().stream()
-                .filter(any -> any.last() > revision && any.clusterId().equals(clusterId));
+                .filter(any -> any.last() > revision && histories.of(any).equals(last));
     }
 
     synchronized List<String> keysAt(Instant time) {

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
@@ -64,6 +65,7 @@ final class Keeper {
 
     private enum Cause {
         GAP,
+        UNKNOWN_HISTORY,
         USERS,
         KEYS,
         DOWNGRADE,
@@ -147,6 +149,7 @@ final class Keeper {
                 item -> Segment.parse(item.key())
                         .ifPresentOrElse(segment -> inventory.addListed(segment, item.size()), () -> others.add(item)));
         listedNotes = others;
+        others.forEach(item -> Histories.Break.parse(item.key()).ifPresent(inventory::add));
         storedUsers = notes.readUsers(others);
         var keys = notes.readKeys(others);
         var known = Set.copyOf(manifests.keySet());
@@ -170,7 +173,8 @@ final class Keeper {
     void deleteExpired(String clusterId) {
         boolean first = retentionIsDue;
         if (first) {
-            expired.addAll(Retention.findExpired(inventory.snapshots(), inventory.segments(), clusterId));
+            expired.addAll(Retention.findExpired(
+                    inventory.snapshots(), inventory.segments(), inventory.histories(), clusterId));
             retentionIsDue = false;
         }
         if (first || !expired.isEmpty()) {
@@ -222,15 +226,16 @@ final class Keeper {
         if (inventory.hasGap(origin)) {
             return Optional.of(Cause.GAP);
         }
+        if (inventory.lacksRequiredSnapshot(origin.clusterId())) {
+            return Optional.of(Cause.UNKNOWN_HISTORY);
+        }
         if (!users.equals(storedUsers)) {
             return Optional.of(Cause.USERS);
         }
         if (inventory.needsOtherKeys(origin.clusterId(), keys)) {
             return Optional.of(Cause.KEYS);
         }
-        var snapshots = inventory.snapshots().stream()
-                .filter(any -> any.clusterId().equals(origin.clusterId()))
-                .toList();
+        var snapshots = inventory.snapshotsOf(origin.clusterId());
         if (!snapshots.isEmpty() && parseMinor(snapshots.get(0).version()) > parseMinor(version)) {
             return Optional.of(Cause.DOWNGRADE); // etcd restores no snapshot of a newer version
         }

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -18,12 +19,13 @@ import java.util.stream.Stream;
 
 /**
  * Small JSON files beside the segments, in which an uploader tells its successors what the names of segments do not. They hold no
- * secret, and a restore does not need them.
+ * secret.
  *
  * <ul>
  *   <li>{@code keys-MILLISECONDS.json}: the public keys of the segments that end from then on. A file of age does not name them.
  *   <li>{@code users.json}, then {@code users-1.json} and so on: the cluster's ID and the version of its users, before a snapshot that
  *       an uploader took. The highest number counts.
+ *   <li>{@code history-….json}: a {@link Histories.Break}. It is the only note that a restore needs, and only by its name.
  * </ul>
  *
  * <p>No note is ever overwritten, because a store with a retention policy refuses that.
@@ -66,6 +68,11 @@ record Notes(SnapshotStore store, String folder) {
         store.delete(keysFile(since));
     }
 
+    void writeBreak(Histories.Break found) {
+        write(found.key(folder), List.of());
+    }
+
+    /** The breaks stay: they also tell of which history a snapshot is. */
     void deleteAll() {
         var listing = store.list(folder);
         readKeys(listing).keySet().forEach(this::deleteKeys);

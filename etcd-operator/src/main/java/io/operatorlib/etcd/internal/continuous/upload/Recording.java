@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
+import io.etcd.jetcd.api.Event;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import java.io.IOException;
@@ -62,6 +63,12 @@ final class Recording {
     /** Whether some events of the next revision are written. */
     private boolean partial;
 
+    /** The first events of the revision that is being written, of {@link #received} and of {@link #after}; null if unknown. */
+    private @Nullable Event firstOfPartial;
+
+    private @Nullable Event firstOfReceived;
+    private @Nullable Event firstOfAfter;
+
     private @Nullable Instant from;
     private Instant lastSeen = Instant.EPOCH;
 
@@ -91,6 +98,17 @@ final class Recording {
 
     boolean isWithinRevision() {
         return partial;
+    }
+
+    /** Notes the first event of the origin's revision, as the store has it. */
+    void follow(Event stored) {
+        firstOfReceived = stored;
+        firstOfAfter = stored;
+    }
+
+    /** Tells whether the first event of a watch shows that the last revision is now another change. */
+    boolean contradicts(Event first) {
+        return firstOfReceived != null && first.getKv().getModRevision() == received && !first.equals(firstOfReceived);
     }
 
     /** Notes the result of a quorum read. */
@@ -128,6 +146,7 @@ final class Recording {
             if (revision > received) {
                 if (!partial) {
                     beginRevision(batch.seenAt());
+                    firstOfPartial = event;
                 }
                 long lease = event.getKv().getLease();
                 if (lease != 0 && leases.add(lease)) {
@@ -155,6 +174,7 @@ final class Recording {
         if (partial) {
             long complete = received + 1;
             received = complete;
+            firstOfReceived = firstOfPartial;
             partial = false;
         }
     }
@@ -164,7 +184,8 @@ final class Recording {
         return !time.isAfter(lastTimeAt(received).plus(PRECISION)) && !time.isBefore(until().minus(PRECISION));
     }
 
-    private Instant until() {
+    /** No segment of this recording ends later so far. */
+    Instant until() {
         return Comparators.max(lastSeen, lastTimeAt(received));
     }
 
@@ -210,6 +231,7 @@ final class Recording {
         draft = null;
         leases.clear();
         received = after;
+        firstOfReceived = firstOfAfter;
         partial = false;
         from = null;
     }
@@ -230,6 +252,7 @@ final class Recording {
         draft = null;
         leases.clear();
         after = received;
+        firstOfAfter = firstOfReceived;
         lastSeen = until;
         from = from == null ? null : until;
         shortPause.start(WITH_CHANGES);

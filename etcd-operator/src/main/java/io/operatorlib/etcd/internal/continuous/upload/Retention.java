@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -35,7 +37,11 @@ public final class Retention {
         String cluster = saved.manifest().cluster();
         var notes = new Notes(store, Catalog.locateChanges(cluster, owner));
         var segments = new ArrayList<Segment>();
-        store.scan(notes.folder(), item -> Segment.parse(item.key()).ifPresent(segments::add));
+        var breaks = new HashSet<Histories.Break>();
+        store.scan(notes.folder(), item -> {
+            Segment.parse(item.key()).ifPresent(segments::add);
+            Histories.Break.parse(item.key()).ifPresent(breaks::add);
+        });
         var recent = saved.manifest().time().minus(ABANDONED);
         if (segments.isEmpty() || segments.stream().anyMatch(any -> any.until().isAfter(recent))) {
             return;
@@ -49,7 +55,7 @@ public final class Retention {
                 .filter(any -> any.owner() != null
                         && Catalog.locateChanges(cluster, any.owner()).equals(notes.folder()))
                 .toList();
-        var expired = findWithoutBase(bases, segments).toList();
+        var expired = findWithoutBase(bases, segments, new Histories(breaks)).toList();
         expired.forEach(segment -> store.delete(segment.key()));
         if (expired.size() == segments.size()) {
             notes.deleteAll();
@@ -57,7 +63,8 @@ public final class Retention {
     }
 
     /** @param present the ID of the living cluster. Without a snapshot of it, the listing may be wrong, and nothing expires. */
-    static List<Segment> findExpired(List<Manifest> snapshots, List<Segment> segments, String present) {
+    static List<Segment> findExpired(
+            List<Manifest> snapshots, List<Segment> segments, Histories histories, String present) {
         var newest = snapshots.stream()
                 .filter(any -> any.clusterId().equals(present))
                 .map(Manifest::time)
@@ -75,22 +82,22 @@ public final class Retention {
         var bases =
                 snapshots.stream().filter(any -> !any.time().isBefore(oldest)).toList();
         // a later segment may be another uploader's, whose snapshot is under way
-        return findWithoutBase(bases, segments)
+        return findWithoutBase(bases, segments, histories)
                 .filter(segment -> segment.until().isBefore(newest.get()))
                 .toList();
     }
 
-    private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments) {
-        // whatever a snapshot precedes, the first one of its cluster precedes too
+    private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments, Histories histories) {
+        // whatever a snapshot precedes, the first one of its history precedes too
         var first = bases.stream()
                 .collect(Collectors.toMap(
-                        Manifest::clusterId,
+                        any -> histories.at(any.clusterId(), any.time()),
                         any -> any,
                         BinaryOperator.minBy(
                                 Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::time))));
         return segments.stream()
                 .filter(segment -> {
-                    var base = first.get(segment.clusterId());
+                    var base = first.get(histories.of(segment));
                     return base == null || !precedes(base, segment);
                 })
                 .sorted(Comparator.comparing(Segment::until));

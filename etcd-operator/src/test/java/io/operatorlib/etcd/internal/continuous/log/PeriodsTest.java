@@ -14,7 +14,7 @@ final class PeriodsTest {
         for (int seed = 0; seed < 500; seed++) {
             var random = new Random(seed);
             var bases = random.longs(3, 1, 40)
-                    .mapToObj(at -> new Periods.Base("a", at))
+                    .mapToObj(at -> new Periods.Base(new Histories.History("a", 0), at))
                     .toList();
             var segments = random.longs(25, 1, 40)
                     .mapToObj(after -> new Segment(
@@ -31,11 +31,12 @@ final class PeriodsTest {
                 boolean stored = segments.stream()
                         .anyMatch(
                                 any -> any.clusterId().equals("a") && any.after() < revision && revision <= any.last());
-                if (bases.contains(new Periods.Base("a", revision)) || (stored && expected.contains(revision - 1))) {
+                if (bases.contains(new Periods.Base(new Histories.History("a", 0), revision))
+                        || (stored && expected.contains(revision - 1))) {
                     expected.add(revision);
                 }
             });
-            var found = Periods.findChains(bases, segments).stream()
+            var found = Periods.findChains(bases, segments, Histories.UNBROKEN).stream()
                     .flatMapToLong(chain -> chain.segments().isEmpty()
                             ? LongStream.of(chain.first())
                             : chain.periods().stream()

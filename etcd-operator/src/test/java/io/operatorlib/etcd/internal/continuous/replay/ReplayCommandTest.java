@@ -47,6 +47,12 @@ final class ReplayCommandTest {
 
     private void storeSnapshot(String name, String clusterId, long revision, boolean verified, String backup)
             throws IOException {
+        storeSnapshot(name, clusterId, revision, verified, backup, Instant.ofEpochSecond(revision));
+    }
+
+    private void storeSnapshot(
+            String name, String clusterId, long revision, boolean verified, String backup, Instant time)
+            throws IOException {
         var file = Files.createDirectories(store.resolve("shop/db")).resolve(name + ".db");
         EmptySnapshot.write(file);
         Files.writeString(file.resolveSibling(name + ".json"), """
@@ -54,7 +60,7 @@ final class ReplayCommandTest {
                  "revision": %d, "version": "3.5.0", "verified": %b, "verification": "verified", "owner": "shop/%s"}
                 """.formatted(
                         clusterId,
-                        Instant.ofEpochSecond(revision),
+                        time,
                         Files.size(file),
                         Hashing.sha256().hashBytes(Files.readAllBytes(file)),
                         revision,
@@ -301,5 +307,23 @@ final class ReplayCommandTest {
                         .resolve(moved.getFileName()));
 
         assertThat(replay("latest", "--owner=shop/hourly").number("revision")).isEqualTo(4);
+    }
+
+    @Test
+    void theChangesOfAnAbandonedHistoryDoNotFollowALaterSnapshot() throws IOException {
+        storeSegment("a-1-9-1000-9000");
+        storeSnapshot("b", "a", 8, true, "hourly", Instant.ofEpochSecond(20));
+        storeSnapshot("c", "a", 1, true, "hourly", Instant.ofEpochSecond(100));
+        Files.writeString(store.resolve("shop/db/changes/hourly/history-a-9000-200000.json"), "[]");
+        storeSegment("a-1-3-201000-203000");
+        assertThat(replay("latest").reason()).isEqualTo("TargetUnavailable");
+
+        storeSnapshot("d", "a", 1, true, "hourly", Instant.ofEpochSecond(201));
+        assertThat(replay("latest").text("key")).endsWith("d.db");
+        assertThat(readKeys()).containsExactly("k2", "k3");
+        assertThat(replay("1970-01-01T00:00:09Z").text("key")).endsWith("a.db");
+        assertThat(replay("2").text("message")).contains("a.db", "d.db");
+        assertThat(replay("latest", "--from=file://" + store + "/shop/db/a.db").number("revision"))
+                .isEqualTo(9);
     }
 }

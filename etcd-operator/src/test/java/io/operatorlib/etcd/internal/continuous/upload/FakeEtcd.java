@@ -21,6 +21,7 @@ final class FakeEtcd implements Source {
     long compacted;
     long largeRevision;
     boolean sendsFragments;
+    String value = "";
     String users = "off";
     String version = "3.6.0";
     boolean alarm;
@@ -55,10 +56,18 @@ final class FakeEtcd implements Source {
                         .mapToObj(key -> Event.newBuilder()
                                 .setKv(KeyValue.newBuilder()
                                         .setKey(ByteString.copyFromUtf8("key" + key))
+                                        .setValue(ByteString.copyFromUtf8(value))
                                         .setModRevision(revision)
                                         .setLease(lease))
                                 .build())
                         .toList());
+    }
+
+    /** As with an earlier copy of the volumes. Later writes have other values. */
+    void goBackTo(long earlier) {
+        revision = earlier;
+        history.tailMap(earlier, false).clear();
+        value += "again";
     }
 
     private void answer() {

@@ -244,6 +244,7 @@ final class FollowIT {
         try (var etcd = startEtcd()) {
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitStored(1);
+                uploader.awaitReceived(etcd.put("compared", "by the next uploader"));
             }
             IntStream.range(0, 5).forEach(count -> etcd.put("long" + count + "x".repeat(1_000_000), ""));
             IntStream.range(0, 25).forEach(count -> etcd.put("long", "x".repeat(1_000_000)));

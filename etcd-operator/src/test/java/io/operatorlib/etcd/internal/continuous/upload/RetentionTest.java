@@ -184,4 +184,18 @@ final class RetentionTest {
         rig.deleteSnapshot(1);
         rig.idle(20);
     }
+
+    @Test
+    void theSegmentsOfAnAbandonedHistoryGoWithItsLastSnapshot() {
+        rig.etcd.goBackTo(5);
+        rig.write(30);
+        assertThat(rig.segments()).containsAll(before);
+
+        rig.deleteSnapshot(0);
+        rig.deleteSnapshot(1);
+        rig.idle(20);
+
+        assertThat(rig.segments()).doesNotContainAnyElementsOf(before);
+        assertThat(rig.report().storedRevision()).isEqualTo(rig.etcd.revision);
+    }
 }

@@ -59,7 +59,7 @@ final class UploaderRig implements AutoCloseable {
         var session = new StoreSession(progress -> store);
         spool = new Spool(folder, spoolBytes, () -> encoding);
         uploader = new Uploader(
-                new Follower(etcd, inventory, spool, clock),
+                new Follower(etcd, new StoredHistory(session, inventory, () -> encoding), spool, clock),
                 new Inspector(etcd, clock),
                 new Shipper(spool, session, inventory),
                 new Keeper(CLUSTER, OWNER, session, inventory, this::takeSnapshot, clock),

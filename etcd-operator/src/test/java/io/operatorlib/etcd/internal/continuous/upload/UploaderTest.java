@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
+import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,11 +15,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an uploader stores and reports, in fake time. */
@@ -256,14 +260,47 @@ final class UploaderTest {
         assertThat(rig.snapshots).hasSize(2);
     }
 
-    @Test
-    void aRevisionThatGoesBackIsNotAppendedToTheStoredHistory() {
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 8", "false, 20", "true, 0", "true, 8", "true, 20"})
+    void volumesThatWereSetBackBeginANewChain(boolean restarted, int unseenWrites) {
+        rig.latency = Duration.ofMillis(100);
         rig.write(10);
-        etcd.revision = 3;
+        etcd.down = true;
+        rig.idle(5);
+        etcd.goBackTo(3);
+        IntStream.range(0, unseenWrites).forEach(count -> etcd.write());
+        if (restarted) {
+            rig.restart(Spool.MAX_BYTES);
+        }
+        heal();
+        rig.idle(10);
         rig.write(30);
+        rig.restart(Spool.MAX_BYTES);
+        rig.write(1);
+        rig.idle(10);
 
-        assertThat(rig.report().reason()).isEqualTo("AnotherCluster");
-        assertThat(rig.report().storedRevision()).isEqualTo(11);
+        assertThat(rig.report().reason()).isNull();
+        assertThat(rig.report().storedRevision()).isEqualTo(etcd.revision);
+        assertThat(rig.snapshots).hasSize(2);
+        var periods = StoredChanges.list(rig.store, "shop/db", new Catalog(rig.store, "shop/db").list())
+                .periods();
+        assertThat(periods).isEqualTo(rig.report().periods());
+        assertThat(periods.get(0))
+                .extracting(Period::fromRevision, Period::toRevision)
+                .containsExactly(1L, 11L);
+        assertThat(periods.get(1).fromRevision()).isEqualTo(3 + unseenWrites);
+    }
+
+    @Test
+    void aSuccessorThatCannotCompareTheHistoryTakesASnapshot() {
+        rig.write(10);
+        rig.restart(Spool.MAX_BYTES);
+        rig.segments().forEach(segment -> rig.store.objects.put(segment.key(), new byte[1]));
+        etcd.write();
+        rig.write(60);
+
+        assertThat(rig.snapshots).hasSize(2);
+        assertThat(rig.report().reason()).isNull();
     }
 
     @Test

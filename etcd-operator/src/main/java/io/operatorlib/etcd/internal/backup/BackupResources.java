@@ -237,7 +237,8 @@ public final class BackupResources {
                 });
         given(seen.spec().userSecret())
                 .or(source::userSecret)
-                .ifPresent(user -> SnapshotAccess.addUser(container, user));
+                .ifPresent(user -> {
+ if (command.equals("follow")) { SnapshotAccess.mountUser(container, spec, user); } else { SnapshotAccess.addUser(container, user); } });
         if (source.resource().isPresent()) {
             container.addVolumeMountsItem(
                     new V1VolumeMount().name(CLUSTER).mountPath(CLUSTER_MOUNT).readOnly(true));

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ConfigMapVolumeSource;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
@@ -43,6 +44,8 @@ public record SnapshotAccess(
     private static final String CA_FILE = "ca.crt";
     private static final String AGE_KEYS = "encryption-keys";
     private static final String AGE_KEYS_MOUNT = "/etc/encryption-keys";
+private static final String USER = "etcd-user-secret";
+private static final String USER_MOUNT = "/etc/etcd-user-secret";
 
     /** Azure's webhook gives a token only to pods with this label. */
     private static final String AZURE_IDENTITY = "azure.workload.identity/use";
@@ -288,6 +291,19 @@ public record SnapshotAccess(
         container
                 .addEnvItem(variable("ETCDCTL_USER", secret, "username", false))
                 .addEnvItem(variable("ETCDCTL_PASSWORD", secret, "password", false));
+    }
+
+    /** Like {@link #addUser}, for a program that must see a change of the password. Variables change only with a restart. */
+    static void mountUser(V1Container container, V1PodSpec pod, String secret) {
+        container
+                .addEnvItem(new V1EnvVar().name("USER_SECRET_DIR").value(USER_MOUNT))
+                .addVolumeMountsItem(new V1VolumeMount().name(USER).mountPath(USER_MOUNT).readOnly(true));
+        pod.addVolumesItem(new V1Volume()
+                .name(USER)
+                .secret(new V1SecretVolumeSource()
+                        .secretName(secret)
+                        .addItemsItem(new V1KeyToPath().key("username").path("username"))
+                        .addItemsItem(new V1KeyToPath().key("password").path("password"))));
     }
 
     /** A variable whose value is in a Secret. */

@@ -50,7 +50,8 @@ import java.util.logging.Logger;
  * address is asked only for {@code gs://} with {@code --workload-identity}.
  *
  * <p><b>etcd.</b> For {@code https} endpoints and for a user, the environment is that of {@code etcdctl}: {@code
- * ETCDCTL_CACERT}, {@code ETCDCTL_CERT}, {@code ETCDCTL_KEY}, {@code ETCDCTL_USER}, {@code ETCDCTL_PASSWORD}.
+ * ETCDCTL_CACERT}, {@code ETCDCTL_CERT}, {@code ETCDCTL_KEY}, {@code ETCDCTL_USER}, {@code ETCDCTL_PASSWORD}. Instead of
+ * the last two, {@code USER_SECRET_DIR} may name a folder with the files {@code username} and {@code password}.
  *
  * <p><b>Objects.</b> {@code NAMESPACE/NAME/20261222T040512.123Z-5f0c91ab.db} below the target, and its {@link Manifest} with the ending
  * {@code .json}. A file without a manifest is not a snapshot.

@@ -77,15 +77,26 @@ public record EtcdAccess(Map<String, String> environment) {
         return tls.build();
     }
 
+    /** A variable, or else an entry of the Secret that is mounted in {@code USER_SECRET_DIR}, which the kubelet keeps up to date. */
+    private Optional<String> readUser(String variable, String entry) {
+        return value(variable).or(() -> value("USER_SECRET_DIR").map(folder -> {
+            try {
+                return Files.readString(Path.of(folder, entry));
+            } catch (IOException e) {
+                throw new SnapshotException(Reason.EtcdCredentials, "the user for etcd cannot be read: " + e, e);
+            }
+        }).filter(text -> !text.isBlank()));
+    }
+
     /** The channel with a new token of the user, because old ones expire during a long upload. */
     public Channel authenticate(ManagedChannel channel, Duration atMost) {
-        var user = value("ETCDCTL_USER");
+        var user = readUser("ETCDCTL_USER", "username");
         if (user.isEmpty()) {
             return channel;
         }
         var parts = user.get().split(":", 2);
         String password =
-                parts.length == 2 ? parts[1] : value("ETCDCTL_PASSWORD").orElse("");
+                parts.length == 2 ? parts[1] : readUser("ETCDCTL_PASSWORD", "password").orElse("");
         String token;
         try {
             token = AuthGrpc.newBlockingStub(channel)

@@ -275,6 +275,10 @@ final class StoredObjectsTest {
             assertThat(describeProgram(applied))
                     .isEqualTo(describeProgram(stored.ofKind(kind).get(0)))
                     .contains("--keys");
+            assertThat(applied.toString())
+                    .as("only the uploader runs for long enough to see a change of the password")
+                    .contains(kind.equals("Deployment") ? "USER_SECRET_DIR" : "ETCDCTL_PASSWORD")
+                    .doesNotContain(kind.equals("Deployment") ? "ETCDCTL_PASSWORD" : "USER_SECRET_DIR");
         }
     }
 

@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import java.time.Duration;
+import java.util.Map;
+import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AuthEnableRequest;
@@ -169,6 +172,17 @@ public final class EtcdServer implements AutoCloseable {
                 .setRole("root")
                 .build());
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    /** Changes the password of {@code root}. */
+    public void changePassword(String present, String next) {
+        AuthGrpc.newBlockingStub(new EtcdAccess(Map.of("ETCDCTL_USER", "root:" + present))
+                        .authenticate(channel, Duration.ofSeconds(20)))
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .userChangePassword(AuthUserChangePasswordRequest.newBuilder()
+                        .setName("root")
+                        .setPassword(next)
+                        .build());
     }
 
     /** The number of keys with a prefix that a user reads; an empty name is no user. */

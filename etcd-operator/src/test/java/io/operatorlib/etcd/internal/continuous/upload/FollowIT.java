@@ -183,6 +183,25 @@ final class FollowIT {
         }
     }
 
+    @Test
+    void aChangedPasswordIsUsedWithoutARestart() throws IOException {
+        Files.writeString(work.resolve("username"), "root");
+        Files.writeString(work.resolve("password"), "secret");
+        environment.put("USER_SECRET_DIR", work.toString());
+        try (var etcd = startEtcd("--bcrypt-cost=4")) {
+            etcd.requirePassword("secret");
+            try (var uploader = follow(etcd.url())) {
+                uploader.awaitStored(1);
+                etcd.changePassword("secret", "other");
+                uploader.await(report -> "EtcdCredentials".equals(report.reason()));
+                etcdctl(etcd, "--user=root:other", "put", "last", "value");
+
+                Files.writeString(work.resolve("password"), "other");
+                uploader.awaitReceived(3);
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"KILL", "STOP"})
     void theWatchMovesOnWhenItsMemberDiesOrHangs(String signal) throws IOException {

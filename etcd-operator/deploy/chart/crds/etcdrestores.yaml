@@ -4,7 +4,7 @@ metadata:
   name: etcdrestores.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.3.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "3"
+    operatorlib.io/schema-revision: "4"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -262,6 +262,9 @@ spec:
                   latest:
                     type: boolean
                     description: "Whether to restore all changes that were uploaded. Default: false."
+                  acceptUnproven:
+                    type: boolean
+                    description: "Whether to restore the changes although a member's hash contradicts them, as after a fault of that member's disk. Default: false."
                 description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, which must be named if the store has later changes."
           status:
             type: object

@@ -33,7 +33,8 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--or-file",
             "--or-empty",
             "--require-marker",
-            "--scheduled");
+            "--scheduled",
+            "--accept-unproven");
 
     private static final Set<String> STORE = Set.of(
             "--store-endpoint",
@@ -63,7 +64,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--compression");
 
     private static final Set<String> READ =
-            Set.of("--from", "--into", "--cluster", "--max-version", "--own", "--owner", "--keys");
+            Set.of("--from", "--into", "--cluster", "--max-version", "--own", "--owner", "--keys", "--accept-unproven");
 
     private static final Map<String, Set<String>> OPTIONS = Map.of(
             "save", Sets.union(SAVE, Set.of("--extra")),

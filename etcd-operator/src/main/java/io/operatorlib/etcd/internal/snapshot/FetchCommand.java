@@ -146,7 +146,7 @@ public final class FetchCommand {
                 () -> SnapshotChoice.of(candidates, arguments.list("--own")).map(newest -> fetch(newest.key(), into)));
         if (fetched.isPresent()) {
             var result = fetched.get();
-            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
+            listing.passedOver().ifPresent(text -> SaveCommand.warn(result, text));
             return result;
         }
         String none = "there is no snapshot of " + cluster + " in " + arguments.get("--from");

@@ -136,7 +136,7 @@ public final class SaveCommand {
         }
     }
 
-    private static void warn(JsonObject result, String text) {
+    static void warn(JsonObject result, String text) {
         result.addProperty(
                 "warning", result.has("warning") ? result.get("warning").getAsString() + "; " + text : text);
     }

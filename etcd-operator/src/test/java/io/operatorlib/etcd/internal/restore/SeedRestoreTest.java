@@ -71,7 +71,7 @@ class SeedRestoreTest {
     @ParameterizedTest
     @ValueSource(strings = {"2030-12-24T14:07:30Z", "2030-12-24t14:07:30.000z", "2030-12-24 15:07:30+01:00\n"})
     void theProgramGetsATimeInUtc(String time) {
-        assertThat(new RestoreSource.Point(time, null, false).argument()).isEqualTo("2030-12-24T14:07:30Z");
+        assertThat(new RestoreSource.Point(time, null, false, null).argument()).isEqualTo("2030-12-24T14:07:30Z");
     }
 
     @Test

@@ -42,6 +42,11 @@ final class RestoreCommand extends ReplaceDataCommand {
             description = "From a continuous backup: a time such as 2030-12-24T14:07:30Z, a revision, or latest.")
     Doc to = Doc.NONE;
 
+    @Option(
+            names = "--accept-unproven",
+            description = "With --to: restore although a member's hash contradicts the changes.")
+    boolean acceptUnproven;
+
     @Option(names = "--again", description = "Restore although the last restore did the same.")
     boolean again;
 
@@ -142,7 +147,7 @@ final class RestoreCommand extends ReplaceDataCommand {
         var store = Store.single(continuous.isEmpty() ? stores : continuous);
         String name =
                 Text.or(backup, store.findContinuous().orElse(store.backup()).name());
-        var spec = Doc.NONE.with("backup", name).with("to", to);
+        var spec = Doc.NONE.with("backup", name).with("to", acceptUnproven ? to.with("acceptUnproven", true) : to);
         String after = continuous.isEmpty()
                 ? "the newest state in the store, which no continuous backup keeps up to date"
                 : "the last upload";

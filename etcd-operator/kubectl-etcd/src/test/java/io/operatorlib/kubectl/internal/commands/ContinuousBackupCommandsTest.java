@@ -138,4 +138,11 @@ class ContinuousBackupCommandsTest {
         assertThat(host.expect(1, "restore db -y")).contains("--to latest", "--snapshot " + FakeHost.SNAPSHOT);
         assertThat(host.keys("etcdrestores")).isEmpty();
     }
+
+    @Test
+    void anUnprovenReplayIsAcceptedOnlyOnRequest() {
+        assertThat(host.expect(0, "restore db --dry-run --to latest")).doesNotContain("acceptUnproven");
+        assertThat(host.expect(0, "restore db --dry-run --to latest --accept-unproven"))
+                .contains("acceptUnproven: true");
+    }
 }

@@ -138,7 +138,12 @@ public record RestoreSource(
             Long revision,
 
             @Description("Whether to restore all changes that were uploaded. Default: false.") @Nullable
-            Boolean latest) {
+            Boolean latest,
+
+            @Description("Whether to restore the changes although a member's hash contradicts them, as after a fault of"
+                    + " that member's disk. Default: false.")
+            @Nullable
+            Boolean acceptUnproven) {
 
         public static final String DESCRIPTION =
                 "The state to restore from a continuous backup: set one of time, revision and latest."
@@ -148,6 +153,7 @@ public record RestoreSource(
         public Point {
             time = EmptyValues.text(time);
             latest = Boolean.TRUE.equals(latest) ? latest : null; // false is the same decision
+            acceptUnproven = Boolean.TRUE.equals(acceptUnproven) ? acceptUnproven : null;
         }
 
         /**

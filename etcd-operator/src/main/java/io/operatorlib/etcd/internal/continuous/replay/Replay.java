@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> A hash covers the keys at its revision, and all changes since the compaction before it. So the last hash
  * before the target proves the keys up to there. A hash after the target proves the rest, unless a compaction lies in that rest. If
- * a hash differs and no later one agrees, the replay fails.
+ * a hash differs and no later one agrees, the result tells that it is contradicted.
  *
  * <p><b>Limits.</b> etcd's hash covers keys, values, revisions and the IDs of leases, but not users or the durations of leases.
  */
@@ -44,8 +44,11 @@ final class Replay {
     private long reached;
     private @Nullable Instant time;
 
-    /** @param time at which the cluster had the revision; null if that is unknown */
-    record Result(@Nullable Instant time, long provenRevision, String verification) {}
+    /**
+     * @param time at which the cluster had the revision; null if that is unknown
+     * @param contradicted whether a hash differs, which the verification then names
+     */
+    record Result(@Nullable Instant time, long provenRevision, String verification, boolean contradicted) {}
 
     private Replay(PointChoice.Point point, KeyHistory history) {
         this.point = point;
@@ -170,17 +173,16 @@ final class Replay {
             }
         }
         if (proven == point.revision()) {
-            return new Result(time, proven, proof);
+            return new Result(time, proven, proof, false);
         }
         if (different > proven) {
-            throw new SnapshotException(
-                    Reason.Damaged,
+            return new Result(
+                    time,
+                    proven,
                     "the replay does not have the hash that the cluster gave for revision " + different
-                            + ", so a member or the backup was corrupt; "
-                            + (proven == 0
-                                    ? "restore an earlier snapshot"
-                                    : "restore to revision " + proven + ", which is proven"));
+                            + ", so a member or the backup was corrupt",
+                    true);
         }
-        return new Result(time, proven, proof + "; no recorded hash covers the revisions after " + proven);
+        return new Result(time, proven, proof + "; no recorded hash covers the revisions after " + proven, false);
     }
 }

@@ -188,6 +188,19 @@ public final class ReplayCommand {
                 .after(listing);
     }
 
+    private void refuseUnlessAccepted(Replay.Result replayed) {
+        if (!arguments.has("--accept-unproven")) {
+            long proven = replayed.provenRevision();
+            throw new SnapshotException(
+                    Reason.Damaged,
+                    replayed.verification() + "; "
+                            + (proven == 0
+                                    ? "restore an earlier snapshot"
+                                    : "restore to revision " + proven + ", which is proven")
+                            + ". If a member was corrupt, add to.acceptUnproven: true (or --accept-unproven) to restore the changes all the same");
+        }
+    }
+
     private JsonObject replay(PointChoice.Point point, Path into) throws IOException {
         var scratch =
                 Files.createTempDirectory(Files.createDirectories(Objects.requireNonNull(into.getParent())), ".replay");
@@ -200,6 +213,10 @@ public final class ReplayCommand {
             try (var snapshot = new DatabaseReader(base);
                     var history = new KeyHistory(snapshot, scratch)) {
                 var replayed = Replay.run(point, history, store, encoding, progress);
+                if (replayed.contradicted()) {
+                    refuseUnlessAccepted(replayed);
+                    result.addProperty("warning", replayed.verification());
+                }
                 var file = scratch.resolve("replayed.db");
                 history.writeSnapshot(point.revision(), file);
                 progress.check();

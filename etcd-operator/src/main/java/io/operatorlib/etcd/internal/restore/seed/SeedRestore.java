@@ -235,6 +235,9 @@ public record SeedRestore(
             } else if (source.snapshot() == null) {
                 arguments.add("--or-file"); // the path of the CoreOS operator's manifests is that of a snapshot
             }
+            if (source.to() != null && source.to().acceptUnproven() != null) {
+                arguments.add("--accept-unproven");
+            }
             if (Boolean.TRUE.equals(source.optional())) {
                 arguments.add("--or-empty");
                 if (!source.startsEmptyUnconfirmed()) {

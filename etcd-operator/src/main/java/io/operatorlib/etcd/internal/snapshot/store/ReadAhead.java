@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -57,7 +58,7 @@ public final class ReadAhead implements AutoCloseable {
             var unused = request(next);
         }
         try {
-            return Uninterruptibles.getUninterruptibly(wanted);
+            return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(wanted));
         } catch (ExecutionException e) {
             Throwables.throwIfUnchecked(Optional.ofNullable(e.getCause()).orElse(e));
             throw new IllegalStateException(e);

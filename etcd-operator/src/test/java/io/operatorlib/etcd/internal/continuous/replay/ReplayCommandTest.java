@@ -166,6 +166,20 @@ final class ReplayCommandTest {
     }
 
     @Test
+    void aReplayThatAHashContradictsIsRestoredOnlyIfTheUserAcceptsThat() throws IOException {
+        storeSegment("a-1-5-1000-5000", new LogEntry.Hash(4, -1, 42));
+        assertThat(replay("latest").text("message")).contains("to.acceptUnproven");
+
+        for (var accepted : List.of(replay("latest", "--accept-unproven"), fetch("--or-empty", "--accept-unproven"))) {
+            assertThat(accepted.number("revision")).isEqualTo(5);
+            assertThat(accepted.number("provenRevision")).isOne();
+            assertThat(accepted.verified()).isFalse();
+            assertThat(accepted.text("warning")).contains("for revision 4");
+        }
+        assertThat(readKeys()).containsExactly("k2", "k3", "k4", "k5");
+    }
+
+    @Test
     void aLaterHashSaysNothingOfATargetBeforeItsCompaction() throws IOException {
         storeSegment("a-1-9-1000-9000", new LogEntry.Hash(9, 6, 42));
         assertThat(replay("5").text("verification")).endsWith("no recorded hash covers the revisions after 1");

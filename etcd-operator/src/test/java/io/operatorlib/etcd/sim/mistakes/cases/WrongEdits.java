@@ -250,7 +250,7 @@ public final class WrongEdits {
                         .namedBy("(?i)snapshot"),
                 ofCluster("seed-target", Fate.NOT_RESTORED, "restoreFrom: {%s}", """
                     volume: {claimName: backups}, encryption: {secret: keys},
-                    to: {time: '2030-12-24T14:07:30Z', revision: 7, latest: true}""", "")
+                    to: {time: '2030-12-24T14:07:30Z', revision: 7, latest: true, acceptUnproven: true}""", "")
                         .namedBy("restoreFrom.to"),
                 ofCluster("seed-volume", Fate.NOT_RESTORED, "restoreFrom: {%s}", """
                     volume: {claimName: bakcups, path: other}, file: other,

@@ -81,10 +81,10 @@ public final class BackupReport {
         if (overdue.isPresent()) {
             plan = plan.requeueAfter(Duration.between(seen.now(), overdue.get()));
         }
+        plan = describeVerification(status).map(plan::condition).orElse(plan);
         var snapshot = status.snapshot();
         if (snapshot != null) {
-            plan = plan.condition(describeVerification(snapshot))
-                    .event("SnapshotStored", "stored " + snapshot.key() + ", revision " + snapshot.revision());
+            plan = plan.event("SnapshotStored", "stored " + snapshot.key() + ", revision " + snapshot.revision());
         }
         return isFailure(ready) ? plan.warningEvent(ready.reason(), ready.message()) : plan;
     }
@@ -123,6 +123,17 @@ public final class BackupReport {
         return isFailure(ready) ? reported.warningEvent(reason, message) : reported;
     }
 
+    /** Counts a verified snapshot that no Job has taken, if it is the newest one. */
+    public static Plan<BackupStatus> addVerified(Plan<BackupStatus> plan, Instant takenAt, Instant now) {
+        var status = Objects.requireNonNull(plan.status());
+        if (!takenAt.isAfter(Objects.requireNonNullElse(status.lastVerified(), Instant.EPOCH))
+                || takenAt.isAfter(now.plus(CLOCKS_DIFFER))) {
+            return plan;
+        }
+        var next = status.verifiedAt(takenAt);
+        return plan.and(Plan.of(next).condition(describeVerification(next).orElseThrow()));
+    }
+
     private static String phase(Condition ready) {
         if (ready.reason().equals(SUSPENDED) || ready.reason().equals(HIBERNATED)) {
             return SUSPENDED;
@@ -143,6 +154,17 @@ public final class BackupReport {
         static final String PENDING = "Pending";
         static final String SCHEDULED = "Scheduled";
         static final Set<String> REASONS = Set.of(PENDING, RUNNING, SCHEDULED);
+    }
+
+    /** Of the newest snapshot, which is the uploader's if it is later than that of the Jobs; empty if there is none. */
+    private static Optional<Condition> describeVerification(BackupStatus status) {
+        var snapshot = Optional.ofNullable(status.snapshot());
+        var verified = status.lastVerified();
+        return verified != null
+                        && verified.isAfter(snapshot.map(BackupReport::time).orElse(Instant.EPOCH))
+                ? Optional.of(Condition.of(
+                        VERIFIED, true, "SameContent", "the uploader's snapshot has the cluster's content"))
+                : snapshot.map(BackupReport::describeVerification);
     }
 
     private static Condition describeVerification(BackupStatus.Snapshot snapshot) {

@@ -33,6 +33,10 @@ public record BackupStatus(
         return new BackupStatus(snapshot, lastVerified, cron, job, phase, next, continuous);
     }
 
+    BackupStatus verifiedAt(Instant next) {
+        return new BackupStatus(snapshot, next, cron, job, phase, encryption, continuous);
+    }
+
     BackupStatus inPhase(String next) {
         return new BackupStatus(snapshot, lastVerified, cron, job, next, encryption, continuous);
     }

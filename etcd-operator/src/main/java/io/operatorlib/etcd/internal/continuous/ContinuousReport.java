@@ -136,7 +136,10 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
                 .orElse(before);
         var next = status.with(new BackupStatus.Continuous(
                 periods, state.map(UploaderState::lagSeconds).orElse(null)));
-        var plan = snapshots.and(Plan.of(next)).condition(condition);
+        var reported = snapshots.and(Plan.of(next)).condition(condition);
+        var plan = state.map(UploaderState::lastVerified)
+                .map(time -> BackupReport.addVerified(reported, time, seen.now()))
+                .orElse(reported);
         return state.map(known -> KeyReport.add(plan, known.neededKeys(), known.missingKeys()))
                 .or(() -> seen.status()
                         .map(BackupStatus::encryption)

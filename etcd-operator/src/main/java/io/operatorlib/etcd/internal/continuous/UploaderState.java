@@ -27,7 +27,8 @@ record UploaderState(
         @Nullable String storedCluster,
         List<String> neededKeys,
         List<String> missingKeys,
-        ProgramResult.@Nullable Failed failure) {
+        ProgramResult.@Nullable Failed failure,
+        @Nullable Instant lastVerified) {
     /** An uploader stores changes every ten seconds. A lag below this is usual, and counts as none. */
     static final Duration LAGGING = Duration.ofMinutes(1);
 
@@ -43,7 +44,7 @@ record UploaderState(
         return UploaderPod.findNewest(seen)
                 .filter(UploaderPod::runs)
                 .map(pod -> of(pod.name(), pod.ask(uploaders)))
-                .orElseGet(() -> new UploaderState("", List.of(), 0, null, List.of(), List.of(), null));
+                .orElseGet(() -> new UploaderState("", List.of(), 0, null, List.of(), List.of(), null, null));
     }
 
     private static UploaderState of(String pod, UploaderReport report) {
@@ -66,7 +67,8 @@ record UploaderState(
                         ? null
                         : new ProgramResult.Failed(
                                 ProgramResult.REASON.matcher(reason).matches() ? reason : ProgramResult.NO_RESULT,
-                                Objects.requireNonNullElse(report.message(), "the uploader gave no message")));
+                                Objects.requireNonNullElse(report.message(), "the uploader gave no message")),
+                parse(report.lastVerified()));
     }
 
     private static @Nullable Instant parse(@Nullable String time) {

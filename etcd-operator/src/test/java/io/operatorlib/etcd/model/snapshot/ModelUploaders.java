@@ -152,7 +152,11 @@ public final class ModelUploaders {
                     List.of(),
                     List.of(),
                     store.isAvailable() ? null : "StoreUnavailable",
-                    store.isAvailable() ? null : "the store refuses");
+                    store.isAvailable() ? null : "the store refuses",
+                    periods.values().stream()
+                            .map(Period::from)
+                            .reduce((older, newer) -> newer)
+                            .orElse(null));
         }
 
         private void end(int code) {

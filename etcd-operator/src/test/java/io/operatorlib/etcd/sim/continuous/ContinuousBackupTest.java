@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import java.io.IOException;
@@ -43,6 +44,21 @@ final class ContinuousBackupTest {
             assertThat(backup.resource().get("status").toString()).doesNotContainIgnoringCase("continuous");
         });
         assertThat(runs.orThrow().failures()).isEmpty();
+    }
+
+    @Test
+    void theVerifiedSnapshotOfTheUploaderCountsAlsoAfterTheUploaderIsGone() {
+        try (var sim = Sim.seeded(1)) {
+            var backup = BackedUpCluster.uploading(sim);
+            backup.reports("Verified", "True SameContent");
+            var verified = Json.at(backup.resource(), "status", "lastVerified");
+            assertThat(verified).isNotNull();
+
+            backup.edit("{'schedule':{'continuous':false}}");
+            backup.losesItsUploader();
+            backup.reports("Verified", "True SameContent");
+            assertThat(Json.at(backup.resource(), "status", "lastVerified")).isEqualTo(verified);
+        }
     }
 
     @Test

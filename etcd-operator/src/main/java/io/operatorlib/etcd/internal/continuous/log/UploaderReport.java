@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingKeys those of them that the uploader does not have
  * @param reason why it does not work, as in a result of the command {@code snapshot}; null if it works
  * @param message what happened and what to do; null if it works
+ * @param lastVerified when the newest verified snapshot of this backup was taken, in RFC 3339; null if there is none
  */
 public record UploaderReport(
         @Nullable String clusterId,
@@ -25,7 +26,8 @@ public record UploaderReport(
         List<String> neededKeys,
         List<String> missingKeys,
         @Nullable String reason,
-        @Nullable String message) {
+        @Nullable String message,
+        @Nullable String lastVerified) {
     /** Keeps the status of an EtcdBackup small. */
     public static final int MAX_PERIODS = 32;
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.snapshot.KeyNeeds;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -180,6 +181,11 @@ final class Uploader {
                 keys.needed(),
                 keys.missing(),
                 failure.map(cause -> cause.reason().name()).orElse(null),
-                failure.map(Throwable::getMessage).orElse(null));
+                failure.map(Throwable::getMessage).orElse(null),
+                inventory.snapshots().stream()
+                        .filter(Manifest::verified)
+                        .findFirst()
+                        .map(Manifest::takenAt)
+                        .orElse(null));
     }
 }

@@ -320,6 +320,7 @@ final class UploaderTest {
         rig.idle(600);
 
         assertThat(rig.snapshots).hasSize(1 + 4);
+        assertThat(rig.report().lastVerified()).isEqualTo("2027-01-01T00:00:02Z");
     }
 
     @Test

@@ -161,6 +161,30 @@ final class FollowIT {
     }
 
     @Test
+    void aDataFolderThatWasSetBackBeginsANewChain() throws IOException {
+        String host = Loopback.host();
+        EtcdServer.start(Programs.etcd(6), work, host).close();
+        Command.of("cp", "-a", work.resolve(host), work.resolve("copy")).run().successful();
+        try (var etcd = EtcdServer.launch(Programs.etcd(6), work, host);
+                var uploader = follow(etcd.url())) {
+            uploader.awaitStored(etcd.revision());
+            uploader.awaitReceived(change(etcd));
+        }
+        Files.move(work.resolve(host), work.resolve("abandoned"));
+        Files.move(work.resolve("copy"), work.resolve(host));
+        try (var etcd = EtcdServer.launch(Programs.etcd(6), work, host)) {
+            change(etcd);
+            long passed = change(etcd);
+            try (var uploader = follow(etcd.url())) {
+                uploader.awaitStored(passed);
+                uploader.awaitReceived(change(etcd));
+            }
+            assertThat(countSnapshots()).isEqualTo(2);
+            assertRestores(etcd);
+        }
+    }
+
+    @Test
     void newUsersAreRestoredAndExpiredTokensReplaced() throws IOException {
         environment.put("ETCDCTL_USER", "root:secret");
         String root = "--user=root:secret";

@@ -189,4 +189,4 @@ spec:
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
     encryption: {secret: backup-keys}
-    to: {latest: true}
+    to: {latest: true, acceptUnproven: false}

@@ -96,4 +96,4 @@ spec:
   clusterId: "8e9e05c52164694d"
   backup: nightly
   encryption: {secret: backup-keys}
-  to: {latest: true}
+  to: {latest: true, acceptUnproven: false}

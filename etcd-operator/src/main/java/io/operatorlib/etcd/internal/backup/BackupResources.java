@@ -235,10 +235,13 @@ public final class BackupResources {
                     certificate.mount(container);
                     spec.addVolumesItem(certificate.volume(source.acceptsPlainText()));
                 });
-        given(seen.spec().userSecret())
-                .or(source::userSecret)
-                .ifPresent(user -> {
- if (command.equals("follow")) { SnapshotAccess.mountUser(container, spec, user); } else { SnapshotAccess.addUser(container, user); } });
+        given(seen.spec().userSecret()).or(source::userSecret).ifPresent(user -> {
+            if (command.equals("follow")) {
+                SnapshotAccess.mountUser(container, spec, user);
+            } else {
+                SnapshotAccess.addUser(container, user);
+            }
+        });
         if (source.resource().isPresent()) {
             container.addVolumeMountsItem(
                     new V1VolumeMount().name(CLUSTER).mountPath(CLUSTER_MOUNT).readOnly(true));

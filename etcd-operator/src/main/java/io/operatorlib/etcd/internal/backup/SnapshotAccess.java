@@ -1,11 +1,11 @@
 package io.operatorlib.etcd.internal.backup;
 
-import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ConfigMapVolumeSource;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1EnvVarSource;
 import io.kubernetes.client.openapi.models.V1KeyToPath;
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
@@ -44,8 +44,8 @@ public record SnapshotAccess(
     private static final String CA_FILE = "ca.crt";
     private static final String AGE_KEYS = "encryption-keys";
     private static final String AGE_KEYS_MOUNT = "/etc/encryption-keys";
-private static final String USER = "etcd-user-secret";
-private static final String USER_MOUNT = "/etc/etcd-user-secret";
+    private static final String USER = "etcd-user-secret";
+    private static final String USER_MOUNT = "/etc/etcd-user-secret";
 
     /** Azure's webhook gives a token only to pods with this label. */
     private static final String AZURE_IDENTITY = "azure.workload.identity/use";
@@ -297,7 +297,8 @@ private static final String USER_MOUNT = "/etc/etcd-user-secret";
     static void mountUser(V1Container container, V1PodSpec pod, String secret) {
         container
                 .addEnvItem(new V1EnvVar().name("USER_SECRET_DIR").value(USER_MOUNT))
-                .addVolumeMountsItem(new V1VolumeMount().name(USER).mountPath(USER_MOUNT).readOnly(true));
+                .addVolumeMountsItem(
+                        new V1VolumeMount().name(USER).mountPath(USER_MOUNT).readOnly(true));
         pod.addVolumesItem(new V1Volume()
                 .name(USER)
                 .secret(new V1SecretVolumeSource()

@@ -79,13 +79,17 @@ public record EtcdAccess(Map<String, String> environment) {
 
     /** A variable, or else an entry of the Secret that is mounted in {@code USER_SECRET_DIR}, which the kubelet keeps up to date. */
     private Optional<String> readUser(String variable, String entry) {
-        return value(variable).or(() -> value("USER_SECRET_DIR").map(folder -> {
-            try {
-                return Files.readString(Path.of(folder, entry));
-            } catch (IOException e) {
-                throw new SnapshotException(Reason.EtcdCredentials, "the user for etcd cannot be read: " + e, e);
-            }
-        }).filter(text -> !text.isBlank()));
+        return value(variable)
+                .or(() -> value("USER_SECRET_DIR")
+                        .map(folder -> {
+                            try {
+                                return Files.readString(Path.of(folder, entry));
+                            } catch (IOException e) {
+                                throw new SnapshotException(
+                                        Reason.EtcdCredentials, "the user for etcd cannot be read: " + e, e);
+                            }
+                        })
+                        .filter(text -> !text.isBlank()));
     }
 
     /** The channel with a new token of the user, because old ones expire during a long upload. */
@@ -95,8 +99,9 @@ public record EtcdAccess(Map<String, String> environment) {
             return channel;
         }
         var parts = user.get().split(":", 2);
-        String password =
-                parts.length == 2 ? parts[1] : readUser("ETCDCTL_PASSWORD", "password").orElse("");
+        String password = parts.length == 2
+                ? parts[1]
+                : readUser("ETCDCTL_PASSWORD", "password").orElse("");
         String token;
         try {
             token = AuthGrpc.newBlockingStub(channel)

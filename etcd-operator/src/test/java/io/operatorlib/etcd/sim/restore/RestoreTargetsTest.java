@@ -112,7 +112,10 @@ class RestoreTargetsTest {
         for (String backup : List.of("once", "yearly")) {
             create("EtcdRestore", backup, "backup: " + backup);
             String owner = "default/" + backup;
-            sim.eventually(Duration.ofMinutes(1), "the new member has a pod", () -> listPods().contains(owner));
+            sim.eventually(
+                    Duration.ofMinutes(1),
+                    "the new member has a pod",
+                    () -> listPods().contains(owner));
             assertThat(listPods().contains("--scheduled")).as(backup).isEqualTo(backup.equals("yearly"));
             reports("EtcdRestore", backup, "Restored");
         }
@@ -184,7 +187,10 @@ class RestoreTargetsTest {
     }
 
     private String listPods() {
-        return cluster.kubernetes().get("/api/v1/namespaces/default/pods").orElseThrow().toString();
+        return cluster.kubernetes()
+                .get("/api/v1/namespaces/default/pods")
+                .orElseThrow()
+                .toString();
     }
 
     private Map<String, String> keys() {

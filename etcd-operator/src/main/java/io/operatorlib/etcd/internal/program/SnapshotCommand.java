@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.program;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.etcd.internal.continuous.replay.LaterChanges;
 import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
 import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
 import io.operatorlib.etcd.internal.continuous.upload.FollowCommand;
@@ -49,7 +50,8 @@ import java.util.logging.Logger;
  * address is asked only for {@code gs://} with {@code --workload-identity}.
  *
  * <p><b>etcd.</b> For {@code https} endpoints and for a user, the environment is that of {@code etcdctl}: {@code
- * ETCDCTL_CACERT}, {@code ETCDCTL_CERT}, {@code ETCDCTL_KEY}, {@code ETCDCTL_USER}, {@code ETCDCTL_PASSWORD}.
+ * ETCDCTL_CACERT}, {@code ETCDCTL_CERT}, {@code ETCDCTL_KEY}, {@code ETCDCTL_USER}, {@code ETCDCTL_PASSWORD}. Instead of
+ * the last two, {@code USER_SECRET_DIR} may name a folder with the files {@code username} and {@code password}.
  *
  * <p><b>Objects.</b> {@code NAMESPACE/NAME/20261222T040512.123Z-5f0c91ab.db} below the target, and its {@link Manifest} with the ending
  * {@code .json}. A file without a manifest is not a snapshot.
@@ -149,7 +151,7 @@ public final class SnapshotCommand {
         progress.limit(arguments.timeout());
         return switch (arguments.command()) {
             case "save" -> SaveCommand.run(arguments, progress, Retention::deleteAbandoned);
-            case "fetch" -> FetchCommand.run(arguments, progress);
+            case "fetch" -> FetchCommand.run(arguments, progress, new LaterChanges(arguments, progress));
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
             case "follow" -> FollowCommand.run(arguments, progress);
             case "replay" -> ReplayCommand.run(arguments, progress);
@@ -166,11 +168,9 @@ public final class SnapshotCommand {
                     .forEach(snapshot -> snapshots.add(snapshot.manifest().result(store, snapshot.key())));
             var result = new JsonObject();
             result.add("snapshots", snapshots);
-            result.add(
-                    "periods",
-                    new Gson()
-                            .toJsonTree(StoredChanges.list(store, arguments.cluster(), listing)
-                                    .periods()));
+            var stored = StoredChanges.list(store, arguments.cluster(), listing);
+            result.add("periods", new Gson().toJsonTree(stored.periods()));
+            result.addProperty("laterChanges", LaterChanges.exist(stored, listing));
             listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
             return result;
         }

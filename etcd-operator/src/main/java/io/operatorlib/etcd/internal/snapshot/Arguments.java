@@ -32,7 +32,9 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--without-manifest",
             "--or-file",
             "--or-empty",
-            "--require-marker");
+            "--require-marker",
+            "--scheduled",
+            "--accept-unproven");
 
     private static final Set<String> STORE = Set.of(
             "--store-endpoint",
@@ -62,7 +64,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--compression");
 
     private static final Set<String> READ =
-            Set.of("--from", "--into", "--cluster", "--max-version", "--own", "--owner", "--keys");
+            Set.of("--from", "--into", "--cluster", "--max-version", "--own", "--owner", "--keys", "--accept-unproven");
 
     private static final Map<String, Set<String>> OPTIONS = Map.of(
             "save", Sets.union(SAVE, Set.of("--extra")),
@@ -70,7 +72,13 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "fetch",
                     Sets.union(
                             READ,
-                            Set.of("--without-manifest", "--or-file", "--or-empty", "--require-marker", "--endpoints")),
+                            Set.of(
+                                    "--without-manifest",
+                                    "--or-file",
+                                    "--or-empty",
+                                    "--require-marker",
+                                    "--scheduled",
+                                    "--endpoints")),
             "replay", Sets.union(READ, Set.of("--to")),
             "inspect", Set.of("--from"),
             "list", Set.of("--target", "--cluster", "--keys"));

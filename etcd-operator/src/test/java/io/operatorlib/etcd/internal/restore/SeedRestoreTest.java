@@ -63,8 +63,9 @@ class SeedRestoreTest {
     }
 
     @Test
-    void aTargetIsNeverOptional() {
-        assertThat(problem(",\"to\":{\"latest\":true}").orElseThrow()).startsWith("spec.restoreFrom.to");
+    void onlyTheLatestStateCanBeOptional() {
+        assertThat(problem(",\"to\":{\"latest\":true}")).isEmpty();
+        assertThat(problem(",\"to\":{\"revision\":7}").orElseThrow()).startsWith("spec.restoreFrom.to");
     }
 
     @ParameterizedTest
@@ -79,7 +80,7 @@ class SeedRestoreTest {
                 "2030-12-24T15:07:30+01"
             })
     void theProgramGetsATimeInUtc(String time) {
-        assertThat(new RestoreSource.Point(time, null, false).argument()).isEqualTo("2030-12-24T14:07:30Z");
+        assertThat(new RestoreSource.Point(time, null, false, null).argument()).isEqualTo("2030-12-24T14:07:30Z");
     }
 
     @Test

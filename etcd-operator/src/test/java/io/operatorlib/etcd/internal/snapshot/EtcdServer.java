@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
+import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -22,6 +23,8 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import testsupport.ChildProcess;
@@ -169,6 +172,17 @@ public final class EtcdServer implements AutoCloseable {
                 .setRole("root")
                 .build());
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    /** Changes the password of {@code root}. */
+    public void changePassword(String present, String next) {
+        AuthGrpc.newBlockingStub(new EtcdAccess(Map.of("ETCDCTL_USER", "root:" + present))
+                        .authenticate(channel, Duration.ofSeconds(20)))
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .userChangePassword(AuthUserChangePasswordRequest.newBuilder()
+                        .setName("root")
+                        .setPassword(next)
+                        .build());
     }
 
     /** The number of keys with a prefix that a user reads; an empty name is no user. */

@@ -42,6 +42,11 @@ final class RestoreCommand extends ReplaceDataCommand {
             description = "From a continuous backup: a time such as 2030-12-24T14:07:30Z, a revision, or latest.")
     Doc to = Doc.NONE;
 
+    @Option(
+            names = "--accept-unproven",
+            description = "With --to: restore although a member's hash contradicts the changes.")
+    boolean acceptUnproven;
+
     @Option(names = "--again", description = "Restore although the last restore did the same.")
     boolean again;
 
@@ -142,7 +147,7 @@ final class RestoreCommand extends ReplaceDataCommand {
         var store = Store.single(continuous.isEmpty() ? stores : continuous);
         String name =
                 Text.or(backup, store.findContinuous().orElse(store.backup()).name());
-        var spec = Doc.NONE.with("backup", name).with("to", to);
+        var spec = Doc.NONE.with("backup", name).with("to", acceptUnproven ? to.with("acceptUnproven", true) : to);
         String after = continuous.isEmpty()
                 ? "the newest state in the store, which no continuous backup keeps up to date"
                 : "the last upload";
@@ -164,6 +169,11 @@ final class RestoreCommand extends ReplaceDataCommand {
         var newest = listing.snapshots().stream()
                 .findFirst()
                 .orElseThrow(() -> new Failure("there is no snapshot of " + cluster.name()));
+        if (listing.laterChanges()) {
+            throw new Failure("the store has changes of a continuous backup. Add --to latest, or --to with a time or a"
+                    + " revision. For the newest snapshot without later changes, add --snapshot "
+                    + newest.text("name"));
+        }
         var doubt = findDoubt(listing, newest, cluster);
         if (doubt.isPresent()) {
             throw new Failure(doubt.get() + ". Name one with --snapshot. The newest are:\n"

@@ -28,17 +28,29 @@ import org.jspecify.annotations.Nullable;
  * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
  */
 record PointChoice(StoredChanges stored, List<String> own, SegmentSource source) {
-    /** @param time at which the cluster had that revision; null if it is not known yet */
+    /**
+     * @param time at which the cluster had that revision; null if it is not known yet
+     * @param small the keys of the segments to read ahead
+     */
     record Point(
             Chain chain,
             Snapshot base,
             long revision,
-            @Nullable Instant time) {}
+            @Nullable Instant time,
+            List<String> small) {}
 
     /** @param named whether the user has named a snapshot, and with it the etcd cluster */
     Point chooseLatest(boolean named) {
         var chains = stored.chains();
-        var newest = SnapshotChoice.of(omitUnneeded(chains), own).orElseThrow();
+        var candidates = omitUnneeded(chains);
+        var last = candidates.snapshots().get(0);
+        if (!named && !stored.histories().isLast(stored.historyOf(last))) {
+            throw new SnapshotException(
+                    Reason.TargetUnavailable,
+                    "the cluster was set back to earlier data, and no snapshot follows that. For a state from before, set the field snapshot, such as "
+                            + Catalog.name(last.key()));
+        }
+        var newest = SnapshotChoice.of(candidates, own).orElseThrow();
         var chain = chains.stream()
                 .filter(any -> stored.snapshotsOf(any).anyMatch(newest::equals))
                 .findFirst()
@@ -46,7 +58,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         var end = Comparators.max(findEnd(chain, newest), newest.manifest().time());
         var withSnapshot = chains.stream().map(Chain::clusterId).collect(Collectors.toSet());
         if (stored.segments().stream()
-                .anyMatch(any -> any.clusterId().equals(chain.clusterId())
+                .anyMatch(any -> stored.histories().of(any).equals(chain.history())
                         ? any.last() > chain.last()
                         : !named
                                 && !withSnapshot.contains(any.clusterId())
@@ -60,10 +72,18 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 .filter(any -> any.last() == chain.last() && any.from() != null)
                 .map(Segment::until)
                 .max(Comparator.naturalOrder());
-        return new Point(chain, newest, chain.last(), time.orElse(null));
+        return new Point(
+                chain,
+                newest,
+                chain.last(),
+                time.orElse(null),
+                stored.findSmall(chain, newest.manifest().revision()));
     }
 
-    /** Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. */
+    /**
+     * Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. Also leaves out the
+     * snapshots of a history that another one has replaced.
+     */
     private Catalog.Listing omitUnneeded(List<Chain> chains) {
         var snapshots = new ArrayList<>(stored.listing().snapshots());
         chains.stream()
@@ -72,6 +92,12 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                 .flatMap(stored::snapshotsOf)
                 .filter(any -> !any.manifest().verified())
                 .forEach(snapshots::remove);
+        var continued = chains.stream()
+                .filter(chain -> stored.histories().isLast(chain.history()))
+                .map(Chain::clusterId)
+                .collect(Collectors.toSet());
+        snapshots.removeIf(any -> continued.contains(any.manifest().clusterId())
+                && !stored.histories().isLast(stored.historyOf(any)));
         return new Catalog.Listing(
                 snapshots, stored.listing().unreadable(), stored.listing().withoutManifest());
     }
@@ -162,7 +188,12 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                                 any -> time == null || !any.manifest().time().isAfter(time))
                         .thenComparing(any -> any.manifest().time()))
                 .orElseThrow();
-        return new Point(chain, base, revision, time);
+        return new Point(
+                chain,
+                base,
+                revision,
+                time,
+                stored.findSmall(chain, base.manifest().revision()));
     }
 
     /** Another cluster of the same name is taken only if it is the only one, and ended before this one began. */
@@ -180,7 +211,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         }
         throw new SnapshotException(
                 Reason.SnapshotAmbiguous,
-                "the snapshots are of different etcd clusters with the same name. Name the one to start from in the field snapshot: "
+                "the snapshots are of different etcd clusters with the same name, or of a cluster that was set back. Name the one to start from in the field snapshot: "
                         + points.stream()
                                 .limit(8)
                                 .map(point -> Catalog.name(point.base().key()) + " (cluster ID "

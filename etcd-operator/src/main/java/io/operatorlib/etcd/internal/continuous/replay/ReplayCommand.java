@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
+import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,6 +52,8 @@ public final class ReplayCommand {
     private final Arguments arguments;
     private final Progress progress;
     private final SnapshotStore store;
+    private final Catalog catalog;
+    private final Encoding encoding;
     private final SegmentSource source;
     private final Optional<String> namedSnapshot;
     private final Instant began = Instant.now();
@@ -59,7 +63,9 @@ public final class ReplayCommand {
         this.progress = progress;
         this.store = store;
         this.namedSnapshot = namedSnapshot;
-        source = SegmentSource.of(store, arguments.readEncoding(), progress);
+        catalog = new Catalog(store, arguments.cluster());
+        encoding = arguments.readEncoding();
+        source = SegmentSource.of(store, encoding, progress, key -> Optional.empty());
     }
 
     public static JsonObject run(Arguments arguments, Progress progress) {
@@ -90,10 +96,12 @@ public final class ReplayCommand {
         var own = arguments.list("--own");
         if (to.equals("latest")) {
             var stored = list(true);
-            if (stored.segments().isEmpty()) { // the continuous backup may be another one in the path
-                stored = Optional.of(list(false))
-                        .filter(all -> !all.segments().isEmpty())
-                        .orElse(stored);
+            if (arguments.find("--owner").isPresent()) {
+                // the continuous backup may be another one in the path
+                var all = list(false);
+                if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all))) {
+                    stored = all;
+                }
             }
             return new PointChoice(stored, own, source).chooseLatest(namedSnapshot.isPresent());
         }
@@ -106,6 +114,13 @@ public final class ReplayCommand {
             }
             return chooseExact(to, own, false); // a listing also shows the periods of other and of deleted backups
         }
+    }
+
+    private static Instant findEnd(StoredChanges stored) {
+        return stored.segments().stream()
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
     }
 
     private PointChoice.Point chooseExact(String to, List<String> own, boolean ofOwner) {
@@ -148,7 +163,7 @@ public final class ReplayCommand {
     }
 
     private StoredChanges list(boolean ofOwner) {
-        var all = new Catalog(store, arguments.cluster()).list();
+        var all = catalog.list();
         var listing = namedSnapshot
                 .map(key -> new Catalog.Listing(
                         all.snapshots().stream()
@@ -169,10 +184,21 @@ public final class ReplayCommand {
                                     .map(text -> ": " + text)
                                     .orElse("; correct the path, or the name of the cluster or of the snapshot"));
         }
-        return new StoredChanges(
-                listing,
-                StoredChanges.list(store, arguments.cluster(), namedSnapshot.isPresent() ? all : listing)
-                        .segments());
+        return StoredChanges.list(store, arguments.cluster(), namedSnapshot.isPresent() ? all : listing)
+                .after(listing);
+    }
+
+    private void refuseUnlessAccepted(Replay.Result replayed) {
+        if (!arguments.has("--accept-unproven")) {
+            long proven = replayed.provenRevision();
+            throw new SnapshotException(
+                    Reason.Damaged,
+                    replayed.verification() + "; "
+                            + (proven == 0
+                                    ? "restore an earlier snapshot"
+                                    : "restore to revision " + proven + ", which is proven")
+                            + ". If a member was corrupt, add to.acceptUnproven: true (or --accept-unproven) to restore the changes all the same");
+        }
     }
 
     private JsonObject replay(PointChoice.Point point, Path into) throws IOException {
@@ -181,10 +207,16 @@ public final class ReplayCommand {
         try {
             var base = scratch.resolve("base.db");
             var result = FetchCommand.run(
-                    arguments.with("--from", store.url(point.base().key())).with("--into", base.toString()), progress);
+                    arguments.with("--from", store.url(point.base().key())).with("--into", base.toString()),
+                    progress,
+                    new LaterChanges(arguments, progress));
             try (var snapshot = new DatabaseReader(base);
                     var history = new KeyHistory(snapshot, scratch)) {
-                var replayed = Replay.run(point, history, source);
+                var replayed = Replay.run(point, history, store, encoding, progress);
+                if (replayed.contradicted()) {
+                    refuseUnlessAccepted(replayed);
+                    result.addProperty("warning", replayed.verification());
+                }
                 var file = scratch.resolve("replayed.db");
                 history.writeSnapshot(point.revision(), file);
                 progress.check();

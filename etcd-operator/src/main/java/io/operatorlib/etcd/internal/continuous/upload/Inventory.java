@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,14 @@ final class Inventory {
     private final NavigableMap<Instant, List<String>> keys = new TreeMap<>();
     private List<Manifest> snapshots = List.of();
     private @Nullable List<Periods.Chain> chains;
+    private Histories histories = Histories.UNBROKEN;
+
+    /** Those of the last history of each cluster. */
+    private List<Manifest> continued = List.of();
+
+    private Source.@Nullable Position required;
     private boolean known;
+    private boolean partial;
     private int listing;
 
     /** The room that a replay needs for a segment, and the number of the last listing during which it was seen. */
@@ -57,12 +68,60 @@ final class Inventory {
         segments.put(segment, new Entry(before == null ? estimate : before.weight(), listing));
     }
 
-    synchronized void endListing(List<Manifest> manifests, Map<Instant, List<String>> listedKeys) {
+    /** @param olderFollow whether only the newest snapshots are known yet */
+    synchronized void endListing(List<Manifest> manifests, Map<Instant, List<String>> listedKeys, boolean olderFollow) {
+        partial = olderFollow;
         segments.values().removeIf(entry -> entry.listing() != listing);
         keys.putAll(listedKeys);
         snapshots = manifests;
-        chains = null;
         known = true;
+        findContinued();
+    }
+
+    synchronized void add(Histories.Break found) {
+        if (!histories.breaks().contains(found)) {
+            histories = new Histories(Set.copyOf(Sets.union(histories.breaks(), Set.of(found))));
+            required = null;
+            findContinued();
+        }
+    }
+
+    private void findContinued() {
+        continued = snapshots.stream()
+                .filter(any -> histories.isLast(histories.at(any.clusterId(), any.time())))
+                .toList();
+        chains = null;
+    }
+
+    synchronized Histories histories() {
+        return histories;
+    }
+
+    /** The snapshots of the last history of a cluster, the newest first. */
+    synchronized List<Manifest> snapshotsOf(String clusterId) {
+        return continued.stream()
+                .filter(any -> any.clusterId().equals(clusterId))
+                .toList();
+    }
+
+    /** Asks for a snapshot with at least this revision. */
+    synchronized void requireSnapshot(Source.Position position) {
+        required = position;
+    }
+
+    synchronized boolean lacksRequiredSnapshot(String clusterId) {
+        var position = required;
+        return position != null
+                && position.clusterId().equals(clusterId)
+                && snapshotsOf(clusterId).stream().allMatch(any -> any.revision() < position.revision());
+    }
+
+    /** The end of the last segment of a cluster; 1970 if it has none. */
+    synchronized Instant findEnd(String clusterId) {
+        return findAfter(clusterId, 0)
+                .map(Segment::until)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 
     synchronized void add(Segment segment, long weight) {
@@ -83,21 +142,22 @@ final class Inventory {
         return List.copyOf(segments.keySet());
     }
 
-    private List<Periods.Base> bases() {
-        return snapshots.stream()
-                .map(snapshot -> new Periods.Base(snapshot.clusterId(), snapshot.revision()))
+    private List<Periods.Base> bases(List<Manifest> manifests) {
+        return manifests.stream()
+                .map(any -> new Periods.Base(histories.at(any.clusterId(), any.time()), any.revision()))
                 .toList();
     }
 
+    /** Those that can be continued. */
     synchronized List<Periods.Chain> chains() {
         if (chains == null) {
-            chains = Periods.findChains(bases(), segments.keySet());
+            chains = Periods.findChains(bases(continued), segments.keySet(), histories);
         }
         return chains;
     }
 
     synchronized List<Period> periods() {
-        return Periods.of(bases(), segments.keySet());
+        return Periods.of(bases(snapshots), segments.keySet(), histories);
     }
 
     static Optional<Periods.Chain> findNewest(List<Periods.Chain> chains, String clusterId) {
@@ -120,8 +180,7 @@ final class Inventory {
 
     /** The room that a replay from the newest snapshot needs. */
     synchronized long weighReplay(String clusterId) {
-        long newest = snapshots.stream()
-                .filter(any -> any.clusterId().equals(clusterId))
+        long newest = snapshotsOf(clusterId).stream()
                 .mapToLong(Manifest::revision)
                 .max()
                 .orElse(0);
@@ -143,8 +202,7 @@ final class Inventory {
 
     /** Whether the latest state needs a file that none of these keys opens. */
     synchronized boolean needsOtherKeys(String clusterId, List<String> present) {
-        return snapshots.stream()
-                .filter(any -> any.clusterId().equals(clusterId))
+        return snapshotsOf(clusterId).stream()
                 .limit(1)
                 .flatMap(newest -> Stream.concat(
                         Stream.of(newest.keys()),
@@ -153,8 +211,9 @@ final class Inventory {
     }
 
     private Stream<Segment> findAfter(String clusterId, long revision) {
+        var last = histories.at(clusterId, Instant.MAX);
         return segments.keySet().stream()
-                .filter(any -> any.last() > revision && any.clusterId().equals(clusterId));
+                .filter(any -> any.last() > revision && histories.of(any).equals(last));
     }
 
     synchronized List<String> keysAt(Instant time) {
@@ -177,11 +236,12 @@ final class Inventory {
         return unused;
     }
 
-    /** For the encrypted files, the different sets of keys. Any key of its set opens a file. */
-    synchronized List<List<String>> keySets() {
-        return Stream.concat(
+    /** For the encrypted files, the different sets of keys. Any key of its set opens a file. An unknown file may need each present key. */
+    synchronized List<List<String>> keySets(List<String> present) {
+        return Streams.concat(
                         snapshots.stream().map(Manifest::keys),
-                        segments.keySet().stream().map(segment -> keysAt(segment.until())))
+                        segments.keySet().stream().map(segment -> keysAt(segment.until())),
+                        present.stream().filter(any -> partial).map(List::of))
                 .filter(set -> !set.isEmpty())
                 .distinct()
                 .toList();

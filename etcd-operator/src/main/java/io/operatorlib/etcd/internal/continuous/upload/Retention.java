@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.continuous.upload;
 
 import com.google.common.collect.Comparators;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
@@ -9,7 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the segments that no kept snapshot precedes, or that are too many. A chain only ever loses its beginning, up to a snapshot. */
@@ -33,7 +37,11 @@ public final class Retention {
         String cluster = saved.manifest().cluster();
         var notes = new Notes(store, Catalog.locateChanges(cluster, owner));
         var segments = new ArrayList<Segment>();
-        store.scan(notes.folder(), item -> Segment.parse(item.key()).ifPresent(segments::add));
+        var breaks = new HashSet<Histories.Break>();
+        store.scan(notes.folder(), item -> {
+            Segment.parse(item.key()).ifPresent(segments::add);
+            Histories.Break.parse(item.key()).ifPresent(breaks::add);
+        });
         var recent = saved.manifest().time().minus(ABANDONED);
         if (segments.isEmpty() || segments.stream().anyMatch(any -> any.until().isAfter(recent))) {
             return;
@@ -47,7 +55,7 @@ public final class Retention {
                 .filter(any -> any.owner() != null
                         && Catalog.locateChanges(cluster, any.owner()).equals(notes.folder()))
                 .toList();
-        var expired = findWithoutBase(bases, segments).toList();
+        var expired = findWithoutBase(bases, segments, new Histories(breaks)).toList();
         expired.forEach(segment -> store.delete(segment.key()));
         if (expired.size() == segments.size()) {
             notes.deleteAll();
@@ -55,7 +63,8 @@ public final class Retention {
     }
 
     /** @param present the ID of the living cluster. Without a snapshot of it, the listing may be wrong, and nothing expires. */
-    static List<Segment> findExpired(List<Manifest> snapshots, List<Segment> segments, String present) {
+    static List<Segment> findExpired(
+            List<Manifest> snapshots, List<Segment> segments, Histories histories, String present) {
         var newest = snapshots.stream()
                 .filter(any -> any.clusterId().equals(present))
                 .map(Manifest::time)
@@ -73,23 +82,31 @@ public final class Retention {
         var bases =
                 snapshots.stream().filter(any -> !any.time().isBefore(oldest)).toList();
         // a later segment may be another uploader's, whose snapshot is under way
-        return findWithoutBase(bases, segments)
+        return findWithoutBase(bases, segments, histories)
                 .filter(segment -> segment.until().isBefore(newest.get()))
                 .toList();
     }
 
-    private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments) {
+    private static Stream<Segment> findWithoutBase(List<Manifest> bases, List<Segment> segments, Histories histories) {
+        // whatever a snapshot precedes, the first one of its history precedes too
+        var first = bases.stream()
+                .collect(Collectors.toMap(
+                        any -> histories.at(any.clusterId(), any.time()),
+                        any -> any,
+                        BinaryOperator.minBy(
+                                Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::time))));
         return segments.stream()
-                .filter(segment -> bases.stream().noneMatch(snapshot -> precedes(snapshot, segment)))
+                .filter(segment -> {
+                    var base = first.get(histories.of(segment));
+                    return base == null || !precedes(base, segment);
+                })
                 .sorted(Comparator.comparing(Segment::until));
     }
 
     /** An idle cluster stays at one revision, so there the time decides. A segment stays until its successor is surely stored. */
     private static boolean precedes(Manifest snapshot, Segment segment) {
-        return snapshot.clusterId().equals(segment.clusterId())
-                && (snapshot.revision() < segment.last()
-                        || (snapshot.revision() == segment.last()
-                                && snapshot.time()
-                                        .isBefore(segment.until().plus(Recording.WITHOUT_CHANGES.multipliedBy(2)))));
+        return snapshot.revision() < segment.last()
+                || (snapshot.revision() == segment.last()
+                        && snapshot.time().isBefore(segment.until().plus(Recording.WITHOUT_CHANGES.multipliedBy(2))));
     }
 }

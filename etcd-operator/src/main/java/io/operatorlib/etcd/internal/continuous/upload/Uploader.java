@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.snapshot.KeyNeeds;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -170,7 +171,7 @@ final class Uploader {
         } catch (SnapshotException e) {
             failure = Optional.of(e);
         }
-        var keys = KeyNeeds.of(present, inventory.keySets());
+        var keys = KeyNeeds.of(present, inventory.keySets(present));
         return new UploaderReport(
                 recording.map(Recording::clusterId).orElse(null),
                 recording.map(Recording::received).orElse(0L),
@@ -180,6 +181,11 @@ final class Uploader {
                 keys.needed(),
                 keys.missing(),
                 failure.map(cause -> cause.reason().name()).orElse(null),
-                failure.map(Throwable::getMessage).orElse(null));
+                failure.map(Throwable::getMessage).orElse(null),
+                inventory.snapshots().stream()
+                        .filter(Manifest::verified)
+                        .findFirst()
+                        .map(Manifest::takenAt)
+                        .orElse(null));
     }
 }

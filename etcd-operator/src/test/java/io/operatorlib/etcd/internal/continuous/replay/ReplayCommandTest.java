@@ -47,6 +47,12 @@ final class ReplayCommandTest {
 
     private void storeSnapshot(String name, String clusterId, long revision, boolean verified, String backup)
             throws IOException {
+        storeSnapshot(name, clusterId, revision, verified, backup, Instant.ofEpochSecond(revision));
+    }
+
+    private void storeSnapshot(
+            String name, String clusterId, long revision, boolean verified, String backup, Instant time)
+            throws IOException {
         var file = Files.createDirectories(store.resolve("shop/db")).resolve(name + ".db");
         EmptySnapshot.write(file);
         Files.writeString(file.resolveSibling(name + ".json"), """
@@ -54,7 +60,7 @@ final class ReplayCommandTest {
                  "revision": %d, "version": "3.5.0", "verified": %b, "verification": "verified", "owner": "shop/%s"}
                 """.formatted(
                         clusterId,
-                        Instant.ofEpochSecond(revision),
+                        time,
                         Files.size(file),
                         Hashing.sha256().hashBytes(Files.readAllBytes(file)),
                         revision,
@@ -160,6 +166,20 @@ final class ReplayCommandTest {
     }
 
     @Test
+    void aReplayThatAHashContradictsIsRestoredOnlyIfTheUserAcceptsThat() throws IOException {
+        storeSegment("a-1-5-1000-5000", new LogEntry.Hash(4, -1, 42));
+        assertThat(replay("latest").text("message")).contains("to.acceptUnproven");
+
+        for (var accepted : List.of(replay("latest", "--accept-unproven"), fetch("--or-empty", "--accept-unproven"))) {
+            assertThat(accepted.number("revision")).isEqualTo(5);
+            assertThat(accepted.number("provenRevision")).isOne();
+            assertThat(accepted.verified()).isFalse();
+            assertThat(accepted.text("warning")).contains("for revision 4");
+        }
+        assertThat(readKeys()).containsExactly("k2", "k3", "k4", "k5");
+    }
+
+    @Test
     void aLaterHashSaysNothingOfATargetBeforeItsCompaction() throws IOException {
         storeSegment("a-1-9-1000-9000", new LogEntry.Hash(9, 6, 42));
         assertThat(replay("5").text("verification")).endsWith("no recorded hash covers the revisions after 1");
@@ -243,5 +263,81 @@ final class ReplayCommandTest {
     @ValueSource(strings = {"", "lastest", "-1", "14:07:30", "2026-12-24T14:07:30", "99999999999999999999"})
     void aMistypedTargetIsRefused(String to) {
         assertThat(replay(to).reason()).isEqualTo("BadArgument");
+    }
+
+    private Run fetch(String... more) {
+        var arguments =
+                Stream.of("fetch", "--from=file://" + store, "--cluster=shop/db", "--into=" + output.resolve("db"));
+        return Run.snapshot(Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
+    }
+
+    @Test
+    void anOptionalRestoreHasTheStoredChanges() throws IOException {
+        assertThat(fetch("--or-file", "--or-empty").number("revision")).isOne();
+        storeSegment("a-1-3-1000-3000");
+
+        assertThat(fetch("--or-file", "--or-empty", "--require-marker").number("revision"))
+                .isEqualTo(3);
+        assertThat(readKeys()).containsExactly("k2", "k3");
+    }
+
+    @Test
+    void anOptionalRestoreIsRefusedIfTheLatestChangesFollowAGap() throws IOException {
+        storeSegment("a-5-9-5000-9000");
+
+        assertThat(fetch("--or-empty").reason()).isEqualTo("TargetUnavailable");
+        assertThat(output).isEmptyDirectory();
+    }
+
+    @Test
+    void aScheduleNamesNoStateWhileAnotherBackupHasLaterChanges() throws IOException {
+        storeSnapshot("later", "a", 2, true, "nightly");
+        storeSegment("a-1-3-1000-3000");
+
+        assertThat(fetch("--owner=shop/nightly", "--scheduled").reason()).isEqualTo("SnapshotAmbiguous");
+        assertThat(fetch("--owner=shop/nightly").number("revision")).isEqualTo(2);
+    }
+
+    @Test
+    void theListingTellsWhetherARestoreMustNameItsState() throws IOException {
+        String[] list = {"list", "--target=file://" + store, "--cluster=shop/db"};
+        storeSegment("a-1-3-1000-3000");
+        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("true");
+        assertThat(fetch().reason()).isEqualTo("SnapshotAmbiguous");
+
+        storeSnapshot("later", "a", 9000, true, "hourly");
+        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("false");
+        assertThat(fetch().number("revision")).isEqualTo(9000);
+    }
+
+    @Test
+    void theLatestStateOfABackupThatHasStoppedHasTheChangesOfItsSuccessor() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 1, true, "renamed");
+        var moved = storeSegment("a-3-4-3000-900000");
+        Files.move(
+                moved,
+                Files.createDirectories(store.resolve("shop/db/changes/renamed"))
+                        .resolve(moved.getFileName()));
+
+        assertThat(replay("latest", "--owner=shop/hourly").number("revision")).isEqualTo(4);
+    }
+
+    @Test
+    void theChangesOfAnAbandonedHistoryDoNotFollowALaterSnapshot() throws IOException {
+        storeSegment("a-1-9-1000-9000");
+        storeSnapshot("b", "a", 8, true, "hourly", Instant.ofEpochSecond(20));
+        storeSnapshot("c", "a", 1, true, "hourly", Instant.ofEpochSecond(100));
+        Files.writeString(store.resolve("shop/db/changes/hourly/history-a-9000-200000.json"), "[]");
+        storeSegment("a-1-3-201000-203000");
+        assertThat(replay("latest").reason()).isEqualTo("TargetUnavailable");
+
+        storeSnapshot("d", "a", 1, true, "hourly", Instant.ofEpochSecond(201));
+        assertThat(replay("latest").text("key")).endsWith("d.db");
+        assertThat(readKeys()).containsExactly("k2", "k3");
+        assertThat(replay("1970-01-01T00:00:09Z").text("key")).endsWith("a.db");
+        assertThat(replay("2").text("message")).contains("a.db", "d.db");
+        assertThat(replay("latest", "--from=file://" + store + "/shop/db/a.db").number("revision"))
+                .isEqualTo(9);
     }
 }

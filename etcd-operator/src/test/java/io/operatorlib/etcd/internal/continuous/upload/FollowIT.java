@@ -161,6 +161,30 @@ final class FollowIT {
     }
 
     @Test
+    void aDataFolderThatWasSetBackBeginsANewChain() throws IOException {
+        String host = Loopback.host();
+        EtcdServer.start(Programs.etcd(6), work, host).close();
+        Command.of("cp", "-a", work.resolve(host), work.resolve("copy")).run().successful();
+        try (var etcd = EtcdServer.launch(Programs.etcd(6), work, host);
+                var uploader = follow(etcd.url())) {
+            uploader.awaitStored(etcd.revision());
+            uploader.awaitReceived(change(etcd));
+        }
+        Files.move(work.resolve(host), work.resolve("abandoned"));
+        Files.move(work.resolve("copy"), work.resolve(host));
+        try (var etcd = EtcdServer.launch(Programs.etcd(6), work, host)) {
+            change(etcd);
+            long passed = change(etcd);
+            try (var uploader = follow(etcd.url())) {
+                uploader.awaitStored(passed);
+                uploader.awaitReceived(change(etcd));
+            }
+            assertThat(countSnapshots()).isEqualTo(2);
+            assertRestores(etcd);
+        }
+    }
+
+    @Test
     void newUsersAreRestoredAndExpiredTokensReplaced() throws IOException {
         environment.put("ETCDCTL_USER", "root:secret");
         String root = "--user=root:secret";
@@ -179,6 +203,25 @@ final class FollowIT {
             try (var restored = restoreLatest()) {
                 assertThat(restored.count("last", "root", "secret")).isOne();
                 assertThat(etcdctl(restored, root, "user", "list")).contains("anna");
+            }
+        }
+    }
+
+    @Test
+    void aChangedPasswordIsUsedWithoutARestart() throws IOException {
+        Files.writeString(work.resolve("username"), "root");
+        Files.writeString(work.resolve("password"), "secret");
+        environment.put("USER_SECRET_DIR", work.toString());
+        try (var etcd = startEtcd("--bcrypt-cost=4")) {
+            etcd.requirePassword("secret");
+            try (var uploader = follow(etcd.url())) {
+                uploader.awaitStored(1);
+                etcd.changePassword("secret", "other");
+                uploader.await(report -> "EtcdCredentials".equals(report.reason()));
+                etcdctl(etcd, "--user=root:other", "put", "last", "value");
+
+                Files.writeString(work.resolve("password"), "other");
+                uploader.awaitReceived(3);
             }
         }
     }
@@ -244,6 +287,7 @@ final class FollowIT {
         try (var etcd = startEtcd()) {
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitStored(1);
+                uploader.awaitReceived(etcd.put("compared", "by the next uploader"));
             }
             IntStream.range(0, 5).forEach(count -> etcd.put("long" + count + "x".repeat(1_000_000), ""));
             IntStream.range(0, 25).forEach(count -> etcd.put("long", "x".repeat(1_000_000)));

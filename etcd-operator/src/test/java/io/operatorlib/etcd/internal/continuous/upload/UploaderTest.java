@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
+import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an uploader stores and reports, in fake time. */
@@ -147,6 +152,7 @@ final class UploaderTest {
 
     @Test
     void underRandomFaultsAllEventsAreStoredAndNoTimeIsWrong() throws IOException {
+        rig.latency = Duration.ofMillis(100);
         var random = new Random(1);
         var written = new HashMap<Long, Instant>();
         rig.run(3000, () -> {
@@ -254,14 +260,47 @@ final class UploaderTest {
         assertThat(rig.snapshots).hasSize(2);
     }
 
-    @Test
-    void aRevisionThatGoesBackIsNotAppendedToTheStoredHistory() {
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 8", "false, 20", "true, 0", "true, 8", "true, 20"})
+    void volumesThatWereSetBackBeginANewChain(boolean restarted, int unseenWrites) {
+        rig.latency = Duration.ofMillis(100);
         rig.write(10);
-        etcd.revision = 3;
+        etcd.down = true;
+        rig.idle(5);
+        etcd.goBackTo(3);
+        IntStream.range(0, unseenWrites).forEach(count -> etcd.write());
+        if (restarted) {
+            rig.restart(Spool.MAX_BYTES);
+        }
+        heal();
+        rig.idle(10);
         rig.write(30);
+        rig.restart(Spool.MAX_BYTES);
+        rig.write(1);
+        rig.idle(10);
 
-        assertThat(rig.report().reason()).isEqualTo("AnotherCluster");
-        assertThat(rig.report().storedRevision()).isEqualTo(11);
+        assertThat(rig.report().reason()).isNull();
+        assertThat(rig.report().storedRevision()).isEqualTo(etcd.revision);
+        assertThat(rig.snapshots).hasSize(2);
+        var periods = StoredChanges.list(rig.store, "shop/db", new Catalog(rig.store, "shop/db").list())
+                .periods();
+        assertThat(periods).isEqualTo(rig.report().periods());
+        assertThat(periods.get(0))
+                .extracting(Period::fromRevision, Period::toRevision)
+                .containsExactly(1L, 11L);
+        assertThat(periods.get(1).fromRevision()).isEqualTo(3 + unseenWrites);
+    }
+
+    @Test
+    void aSuccessorThatCannotCompareTheHistoryTakesASnapshot() {
+        rig.write(10);
+        rig.restart(Spool.MAX_BYTES);
+        rig.segments().forEach(segment -> rig.store.objects.put(segment.key(), new byte[1]));
+        etcd.write();
+        rig.write(60);
+
+        assertThat(rig.snapshots).hasSize(2);
+        assertThat(rig.report().reason()).isNull();
     }
 
     @Test
@@ -281,6 +320,7 @@ final class UploaderTest {
         rig.idle(600);
 
         assertThat(rig.snapshots).hasSize(1 + 4);
+        assertThat(rig.report().lastVerified()).isEqualTo("2027-01-01T00:00:02Z");
     }
 
     @Test
@@ -375,5 +415,56 @@ final class UploaderTest {
         rig.write(30);
 
         assertThat(rig.uploader.findLastingRefusal()).isPresent();
+    }
+
+    @Test
+    void eachChangeOfUsersCausesOneSnapshotInAStoreThatNeitherOverwritesNorDeletes() {
+        rig.store.refusesDeletion = true;
+        rig.latency = Duration.ofMillis(100);
+        for (String users : List.of("on 1", "on 2", "on 3")) {
+            etcd.users = users;
+            rig.write(60);
+            rig.restart(Spool.MAX_BYTES);
+        }
+        rig.write(60);
+
+        assertThat(rig.snapshots).hasSize(1 + 3);
+        assertThat(rig.report().reason()).isNull();
+    }
+
+    @Test
+    void onlyTheLastNoteOfUsersIsKept() {
+        rig.run(20, () -> etcd.users = rig.now.toString());
+        rig.idle(60);
+
+        assertThat(rig.store.objects.keySet())
+                .filteredOn(key -> key.contains("/users"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aNewUploaderRecordsWithinHalfAMinuteBesideTenThousandSnapshotsAndReadsEachManifestOnce() {
+        for (int hour = 0; hour < 10_000; hour++) {
+            rig.now = rig.now.plusSeconds(3600);
+            rig.takeSnapshot();
+        }
+        rig.restart(Spool.MAX_BYTES);
+        rig.latency = Duration.ofMillis(50);
+        var started = rig.now;
+
+        etcd.write();
+        List.of(Uploader.Task.KEEP, Uploader.Task.FOLLOW, Uploader.Task.FOLLOW, Uploader.Task.SHIP)
+                .forEach(rig::step);
+        rig.now = rig.now.plusSeconds(5);
+        List.of(Uploader.Task.FOLLOW, Uploader.Task.SHIP).forEach(rig::step);
+
+        assertThat(rig.report().storedRevision()).isEqualTo(2);
+        assertThat(rig.now).isBefore(started.plusSeconds(30));
+
+        rig.idle(6);
+        rig.takeSnapshot();
+        rig.now = rig.now.plusSeconds(15);
+        rig.step(Uploader.Task.KEEP);
+        assertThat(rig.requests).hasValueBetween(1, 50);
     }
 }

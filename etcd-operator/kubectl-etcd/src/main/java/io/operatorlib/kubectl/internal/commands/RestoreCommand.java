@@ -78,7 +78,9 @@ final class RestoreCommand extends ReplaceDataCommand {
                         ? Doc.NONE.with("revision", Long.parseLong(text))
                         : Doc.NONE.with(
                                 "time",
-                                OffsetDateTime.parse(text.strip().replace(' ', 'T'))
+                                OffsetDateTime.parse(text.strip()
+                                                .replaceFirst(" ?([-+]\\d\\d):?(\\d\\d)$", "$1:$2")
+                                                .replace(' ', 'T'))
                                         .toInstant()
                                         .toString());
             } catch (DateTimeException | NumberFormatException e) {

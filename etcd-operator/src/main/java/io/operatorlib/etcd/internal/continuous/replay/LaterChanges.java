@@ -43,13 +43,16 @@ public record LaterChanges(Arguments arguments, Progress progress) implements Fe
         try {
             stored = StoredChanges.list(store, arguments.cluster(), arguments.has("--scheduled") ? all : candidates);
         } catch (SnapshotException e) {
-            throw e.reason() == Reason.AccessDenied
-                    ? new SnapshotException(
-                            e.reason(),
-                            "the changes of a continuous backup cannot be looked for: " + e.getMessage() + ". "
-                                    + snapshotOnly,
-                            e)
-                    : e;
+            if (e.reason() != Reason.AccessDenied) {
+                throw e;
+            }
+            // a backup of snapshots needs only the permission to list their folder, and an uploader cannot work with
+            // that
+            var result = FetchCommand.run(arguments, progress, (any, listed, own) -> Optional.empty());
+            result.addProperty(
+                    "warning",
+                    "these credentials may not list the changes of a continuous backup, so none were replayed");
+            return Optional.of(result);
         }
         if (!exist(stored, candidates)) {
             return Optional.empty();

@@ -37,6 +37,19 @@ final class StoreFaultsIT {
         }
     }
 
+    @Test
+    void credentialsThatMayListOnlySnapshotsGetTheNewestWithAWarning() throws IOException {
+        try (var job = new StoreJob(stores, Kind.S3)) {
+            var saved = job.save();
+            job.front.answer(call -> call.target().contains("changes"), job.error(403, "AccessDenied"));
+
+            var fetched = job.run("fetch");
+
+            assertThat(fetched.number("revision")).isEqualTo(saved.number("revision"));
+            assertThat(fetched.text("warning")).contains("may not list the changes");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"S3", "AZURE", "GOOGLE"})
     void aDownloadThatBreaksOffGoesOn(Kind kind) throws IOException {

@@ -25,7 +25,7 @@ record ClusterReport(ClusterView cluster, Decision decision) {
                         .max()
                         .orElse(0),
                 ready().reason(),
-                cluster.designation().synchronous().isEmpty() ? loss() : Long.valueOf(0),
+                isSynchronous() ? Long.valueOf(0) : loss(),
                 reported);
     }
 
@@ -71,6 +71,17 @@ record ClusterReport(ClusterView cluster, Decision decision) {
         return !primary.data().synchronous().isEmpty()
                 && cluster.states().values().stream()
                         .noneMatch(state -> state.data().streaming() && primary.waitsFor(state.name()));
+    }
+
+    /** Tells whether commits wait for a standby, and a replica also has those from before they did. */
+    private boolean isSynchronous() {
+        var designation = cluster.designation();
+        var primary = cluster.state(designation.primary());
+        return !designation.synchronous().isEmpty()
+                && !(primary.primary() && primary.data().synchronous().isEmpty())
+                && cluster.states().values().stream()
+                        .anyMatch(state -> state.replica()
+                                && state.data().received() >= designation.had().received());
     }
 
     private @Nullable Long loss() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param term the Lease's term when the primary was chosen: if another instance has led since, there may be writes that
  *     the choice did not take into account, and it is void
  * @param had a state that the primary's data has reached: when it was chosen, with everything that earlier primaries had
- *     acknowledged, or later, when it was far ahead of its replicas
+ *     acknowledged, or later, when it was far ahead of its replicas or its commits began to wait
  * @param system PostgreSQL's identifier of the cluster's data; empty while the first instance creates the data. Once it
  *     is set, no instance creates data again.
  * @param members the instances that belong to the cluster

@@ -68,7 +68,10 @@ final class Failover {
         }
         // a primary that refuses clients stays: the cause is usually in the data or the parameters, which the replicas
         // share
-        return state.fit() || state.primary() ? "" : primary + ": " + state.problem();
+        if (state.fit() || state.primary()) {
+            return "";
+        }
+        return primary + (state.problem().isEmpty() ? " cannot be the primary yet" : ": " + state.problem());
     }
 
     private List<InstanceState> eligible() {
@@ -99,7 +102,7 @@ final class Failover {
         if (spec.isSynchronous() && BY_PROGRESS.compare(best.data(), designation.had()) < 0) {
             return blocked(
                     Reason.STANDBY_SILENT,
-                    why + "; no replica has all the data that it had when it became the primary: " + REMEDY);
+                    why + "; no replica has all the commits from before they began to wait for a standby: " + REMEDY);
         }
         if (states.stream().anyMatch(state -> worthWaitingFor(state, best))) {
             return hold(Reason.PRIMARY_LOST, why + "; waiting until another replica finds the Lease free");

@@ -1,5 +1,6 @@
 package io.operatorlib.postgres;
 
+import com.google.common.base.Strings;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
@@ -56,12 +57,29 @@ final class InstancePod {
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
+    /** The annotation of a claim with the size and the class that the spec declared. The claim may have got a default class. */
+    private static final String STORAGE = PostgresCluster.GROUP + "/storage";
+
     private static final String TOKEN = "AGENT_TOKEN";
 
     private InstancePod() {}
 
     static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, PostgresSpec.Storage storage) {
-        return Resources.persistentVolumeClaim(meta(seen, name), storage.size(), storage.storageClassName());
+        var meta = meta(seen, name).putAnnotationsItem(STORAGE, describe(storage));
+        return Resources.persistentVolumeClaim(meta, storage.size(), storage.storageClassName());
+    }
+
+    /** Tells whether a claim has never got a volume, and was made for other storage than this. */
+    static boolean isUnboundFor(V1PersistentVolumeClaim claim, PostgresSpec.Storage storage) {
+        var annotations = Objects.requireNonNull(claim.getMetadata()).getAnnotations();
+        String declared = annotations == null ? null : annotations.get(STORAGE);
+        return declared != null
+                && !declared.equals(describe(storage))
+                && Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
+    }
+
+    private static String describe(PostgresSpec.Storage storage) {
+        return storage.size() + "/" + Strings.nullToEmpty(storage.storageClassName());
     }
 
     static V1Pod pod(Observed<ClusterSpec, ?> seen, String name, PodTemplate from) {

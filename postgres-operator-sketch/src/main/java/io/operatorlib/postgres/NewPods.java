@@ -1,5 +1,6 @@
 package io.operatorlib.postgres;
 
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Observed;
@@ -31,8 +32,7 @@ final class NewPods {
     /** Creates the pod of an instance, and its claim if the spec asks for storage. */
     Plan<PostgresStatus> create(Plan<PostgresStatus> plan, String instance) {
         var former = claim(instance);
-        if (former.filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
-                .isPresent()) {
+        if (former.filter(NewPods::isDeleting).isPresent()) {
             return plan; // the new instance must not start with the data of a volume that is being deleted
         }
         // the API server may refuse another size or class for a claim, which would keep the pod from returning
@@ -57,6 +57,25 @@ final class NewPods {
                 .map(claim -> annotate(tried, claim, NEXT_TEMPLATE, desired))
                 .orElse(tried)
                 .delete(seen.owned(V1Pod.class, instance).orElseThrow());
+    }
+
+    /** Deletes the claims that wait in vain for storage that the user has corrected since. Without a volume, they have no data. */
+    Plan<PostgresStatus> replaceUnboundClaims(Plan<PostgresStatus> plan) {
+        var storage = seen.spec().storage();
+        for (var claim : seen.owned(V1PersistentVolumeClaim.class)) {
+            if (storage != null && InstancePod.isUnboundFor(claim, storage)) {
+                plan = isDeleting(claim) ? plan : plan.deleteUnchanged(claim);
+                plan = seen.owned(V1Pod.class, InstancePod.name(claim))
+                        .filter(pod -> !isDeleting(pod))
+                        .map(plan::delete)
+                        .orElse(plan);
+            }
+        }
+        return plan;
+    }
+
+    private static boolean isDeleting(KubernetesObject object) {
+        return object.getMetadata().getDeletionTimestamp() != null;
     }
 
     /** Copies the template of a ready pod to its claim, which outlives the pod. */

@@ -109,8 +109,11 @@ final class Planner {
     private Decision serve(String primary) {
         var standbys = cluster.standbys(primary);
         if (!standbys.equals(designation.synchronous())) {
-            return update(
-                    designation.withSynchronous(standbys), Reason.SETTING_PARAMETERS, "commits wait for " + standbys);
+            // no standby has confirmed the commits so far, so a failover has to check that its candidate has them
+            var marked = designation.synchronous().isEmpty()
+                    ? designation.withPosition(state(primary).data())
+                    : designation;
+            return update(marked.withSynchronous(standbys), Reason.SETTING_PARAMETERS, "commits wait for " + standbys);
         }
         boolean successor = cluster.states().values().stream()
                 .anyMatch(state -> readyToTakeOver(state) && !cluster.outdated(state.name()));

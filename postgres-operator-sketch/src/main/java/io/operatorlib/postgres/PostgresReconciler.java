@@ -146,7 +146,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
                     .map(deleted::delete)
                     .orElse(deleted);
         }
-        return plan;
+        return newPods.replaceUnboundClaims(plan);
     }
 
     /** Labels each pod with its instance's role, by which the Services select it, and as the spec says. */

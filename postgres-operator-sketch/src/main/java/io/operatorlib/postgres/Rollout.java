@@ -185,13 +185,22 @@ final class Rollout {
         return designation.members().stream()
                 .filter(name ->
                         !starting && cluster.outdated(name) && !pod(name).deleting())
-                .filter(name -> !pod(name).ready())
-                .filter(name ->
-                        !pod(name).trouble().isEmpty() || !isProven(pod(name).template()))
+                .filter(name -> failsToStart(name) || (serving && isStopped(name)))
                 .filter(name -> !leaves(name)
                         || designation.system().isEmpty()
                         || (serving && !name.equals(designation.primary())))
                 .findFirst();
+    }
+
+    private boolean failsToStart(String instance) {
+        var pod = pod(instance);
+        return !pod.ready() && (!pod.trouble().isEmpty() || !isProven(pod.template()));
+    }
+
+    /** The pod of such a replica may be ready, as when a changed password has locked out an agent of 0.2.0. */
+    private boolean isStopped(String instance) {
+        return state(instance).role() == Role.STOPPED
+                && !state(instance).problem().isEmpty();
     }
 
     /** Tells whether an instance serves with this template. */

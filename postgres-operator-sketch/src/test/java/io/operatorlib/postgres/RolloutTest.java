@@ -65,6 +65,14 @@ class RolloutTest {
     }
 
     @Test
+    void aReplicaWhoseAgentIsLockedOutGetsTheNewImageAlthoughItsPodIsReady() {
+        cluster.spec(ClusterFixture.image("postgres:15.9"));
+        cluster.state(
+                "db-3", state -> ClusterFixture.unfit(ClusterFixture.as(state, Role.STOPPED), "it does not start"));
+        assertThat(cluster.decide().move()).isEqualTo(new ChangeImage("db-3"));
+    }
+
+    @Test
     void theFirstInstanceOfANewClusterGetsACorrectedImage() {
         cluster.designation(designation -> Designation.first("db-1", designation.parameters()))
                 .withoutPod("db-2")

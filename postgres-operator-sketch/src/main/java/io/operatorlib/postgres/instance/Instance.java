@@ -304,6 +304,7 @@ public final class Instance implements Agent {
             server.admitReplicas();
         } else if (!server.admits() && designation.system().equals(now.system())) {
             problem = "";
+            server.admitReplicas(); // the Secret may have been generated again
             server.admitWhile(term::leads);
             LOG.info("accepting writes of clients term={}", term.term());
         }
@@ -376,7 +377,14 @@ public final class Instance implements Agent {
     }
 
     private boolean followable(String upstream) throws IOException, InterruptedException {
-        return !upstream.isEmpty() && server.followable(upstream);
+        if (upstream.isEmpty()) {
+            return false;
+        }
+        boolean followable = server.followable(upstream);
+        if (!followable && problem.isEmpty()) {
+            problem = "it cannot reach the primary, or log in there. If the Secret has changed, restart all instances";
+        }
+        return followable;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.operatorlib.postgres.instance;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.gson.Gson;
+import com.google.gson.JsonParser;
 import io.operatorlib.leader.FencingProxy;
 import io.operatorlib.postgres.Designation;
 import io.operatorlib.postgres.InstanceState.Data;
@@ -12,10 +13,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +32,10 @@ import org.slf4j.LoggerFactory;
 final class Postgres implements Server {
     private static final Logger LOG = LoggerFactory.getLogger(Postgres.class);
 
-    /** The agent's own session must work with any parameters of users, and must not wait for a replica. */
-    private static final String SESSION_OPTIONS = "-c statement_timeout=5s -c synchronous_commit=local"
-            + " -c default_transaction_read_only=off -c session_preload_libraries= -c local_preload_libraries=";
+    /** The agent's own session must work with any parameters of users, must not wait for a replica, and must log no password. */
+    private static final String SESSION_OPTIONS =
+            "-c statement_timeout=5s -c synchronous_commit=local -c log_statement=none"
+                    + " -c default_transaction_read_only=off -c session_preload_libraries= -c local_preload_libraries=";
 
     /**
      * Only the agent can reach the socket, so it needs no password that a user could change. The fencing proxy connects from
@@ -81,6 +85,9 @@ final class Postgres implements Server {
     private @Nullable Psql psql;
     private String role = Sql.AGENT;
     private boolean roleWorks = true;
+    private List<String> tlsAtStart = List.of();
+    private boolean tlsChanged;
+    private volatile String startError = "";
     private BooleanSupplier transferNeeded = () -> true;
 
     /**
@@ -244,7 +251,9 @@ final class Postgres implements Server {
                             + ": set spec.image to an image with PostgreSQL " + written);
         }
         closeSession();
-        process = programs.start("postgres -D " + data);
+        tlsAtStart = parameters.readTlsSettings();
+        tlsChanged = false;
+        process = programs.startServer("postgres -D " + data, scheduler, error -> startError = error);
     }
 
     @Override
@@ -281,11 +290,28 @@ final class Postgres implements Server {
                         primary_slot_name = '%s'
                         """.formatted(source(upstream), settings.name(), passwords, Sql.slot(settings.name())));
         boolean access = write("pg_hba.conf", ACCESS);
-        boolean changed = write("operator.conf", text.toString()) || access || others;
+        boolean reset = !designation.synchronous().isEmpty() && resetSynchronousSettings();
+        boolean changed = write("operator.conf", text.toString()) || access || others || reset;
+        tlsChanged = others ? !parameters.readTlsSettings().equals(tlsAtStart) : tlsChanged;
         if (changed && running()) {
             programs.run("pg_ctl reload -D " + data);
         }
         return changed;
+    }
+
+    /** Undoes an {@code ALTER SYSTEM} after which commits would not wait for a standby, although a failover relies on that. */
+    private boolean resetSynchronousSettings() throws IOException {
+        Path file = data.resolve("postgresql.auto.conf");
+        var lines = new ArrayList<>(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
+        if (!lines.removeIf(line -> line.startsWith("synchronous_standby_names ")
+                || line.startsWith("synchronous_commit = 'off'")
+                || line.startsWith("synchronous_commit = 'local'"))) {
+            return false;
+        }
+        LOG.warn("undoing ALTER SYSTEM: to let commits go on without a standby, set spec.synchronous to false");
+        Path next = Files.write(settings.folder().resolve("auto.new"), lines, StandardCharsets.ISO_8859_1);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return true;
     }
 
     private boolean write(String name, String text) throws IOException {
@@ -304,7 +330,10 @@ final class Postgres implements Server {
 
     @Override
     public String refusal() {
-        return parameters.refusal();
+        String error = startError;
+        return parameters.refusal().isEmpty() && !error.isEmpty()
+                ? "PostgreSQL does not start: " + error
+                : parameters.refusal();
     }
 
     @Override
@@ -323,7 +352,13 @@ final class Postgres implements Server {
 
     @Override
     public Optional<Data> look() throws InterruptedException {
-        return ask(Sql.STATE).filter(answer -> !answer.isEmpty()).map(json -> new Gson().fromJson(json, Data.class));
+        return ask(Sql.STATE).filter(answer -> !answer.isEmpty()).map(answer -> {
+            startError = "";
+            var state = JsonParser.parseString(answer).getAsJsonObject();
+            state.addProperty(
+                    "pendingRestart", tlsChanged || state.get("pendingRestart").getAsBoolean());
+            return new Gson().fromJson(state, Data.class);
+        });
     }
 
     @Override

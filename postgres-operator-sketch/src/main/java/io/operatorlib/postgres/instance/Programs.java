@@ -1,5 +1,6 @@
 package io.operatorlib.postgres.instance;
 
+import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the command-line programs of PostgreSQL. A command is split at spaces; quotes have no meaning.
@@ -18,11 +22,37 @@ import java.util.function.BooleanSupplier;
  * @param passwords the file from which the programs read passwords
  */
 record Programs(String prefix, Path passwords) {
+    private static final Logger LOG = LoggerFactory.getLogger(Programs.class);
+
+    private static final String FATAL = "FATAL:  ";
+
     /** A program that is no longer needed ends within this time. */
     private static final Duration CANCEL_CHECK = Duration.ofMillis(200);
 
     Process start(String command) throws IOException {
         return prepare(command).inheritIO().start();
+    }
+
+    /** Starts the server. Its log goes to that of this process, and after a failure the last fatal error goes to the consumer. */
+    Process startServer(String command, Scheduler scheduler, Consumer<String> failed) throws IOException {
+        var server = prepare(command).redirectErrorStream(true).start();
+        scheduler.fork("postgres-log", () -> {
+            String fatal = "";
+            try (var log = server.inputReader(StandardCharsets.UTF_8)) {
+                for (String line = log.readLine(); line != null; line = log.readLine()) {
+                    System.err.println(line);
+                    fatal = line.contains(FATAL) ? line.substring(line.indexOf(FATAL)) : fatal;
+                }
+                if (server.waitFor() == 1 && !fatal.isEmpty()) {
+                    failed.accept(fatal.replaceAll("\\s+", " "));
+                }
+            } catch (IOException e) {
+                LOG.debug("the log of PostgreSQL was closed problem={}", e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        return server;
     }
 
     void run(String command) throws IOException, InterruptedException {

@@ -83,7 +83,7 @@ public interface Server {
         return true;
     }
 
-    /** Why PostgreSQL refuses these parameters; empty if it does not. */
+    /** Why PostgreSQL refuses these parameters, or did not start; empty if neither is the case. */
     default String refusal() {
         return "";
     }
@@ -97,7 +97,7 @@ public interface Server {
     /** The state of PostgreSQL; empty if it does not answer. */
     Optional<Data> look() throws InterruptedException;
 
-    /** Creates the user with which replicas connect. */
+    /** Creates the user with which replicas connect, and gives it this pod's password. */
     void admitReplicas() throws InterruptedException;
 
     /** Keeps the log that these replicas have not received yet, and no log for any other. */

@@ -49,16 +49,17 @@ final class Sql {
 
     private Sql() {}
 
-    /** Creates the read-only user with which replicas copy, stream and rewind. */
+    /** Creates the read-only user with which replicas copy, stream and rewind, or sets its password again. */
     static String replicator(String password) {
         return """
                 do $$ begin
                   if not exists (select from pg_roles where rolname = 'replicator') then
-                    create role replicator login replication password '%s';
+                    create role replicator login replication;
                   end if;
                 end $$;
+                alter role replicator password '%s';
                 grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
-                  pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to replicator""".formatted(password);
+                  pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to replicator""".formatted(password.replace("'", "''"));
     }
 
     /**

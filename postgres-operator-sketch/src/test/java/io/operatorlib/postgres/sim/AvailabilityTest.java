@@ -81,6 +81,20 @@ class AvailabilityTest {
     }
 
     @Test
+    void aClaimWithAMistypedClassIsReplacedAfterTheCorrection() {
+        create(1);
+        cluster.edit("{\"storage\":{\"storageClassName\":\"typo\"}}");
+        cluster.resize(2);
+        sim.pass(Duration.ofSeconds(10));
+        assertThat(cluster.isWhole()).isFalse();
+
+        cluster.edit("{\"storage\":{\"storageClassName\":null}}");
+
+        cluster.converges();
+        assertThat(cluster.world().lostAtMost()).isZero();
+    }
+
+    @Test
     void aDeletedSecretStopsNoFailover() {
         create(3);
         cluster.cluster().delete("/api/v1/namespaces/default/secrets/db-passwords");

@@ -58,6 +58,28 @@ class DataSafetyTest {
     }
 
     @Test
+    void turningOnSynchronousDoesNotMakeAReplicaEligibleThatIsBehind() {
+        createTwoAsynchronousInstances();
+        cluster.world().cut("db-1", "db-2");
+        sim.pass(Duration.ofSeconds(10));
+        cluster.edit("{\"synchronous\":true}");
+        cluster.awaitCondition("Ready", "False .*commits wait");
+        assertThat(cluster.cluster()
+                        .get(TestCluster.CLUSTERS + "/db")
+                        .orElseThrow()
+                        .getAsJsonObject("status")
+                        .has("maximumLossBytes"))
+                .isFalse();
+
+        cluster.losePrimary();
+        sim.pass(Duration.ofSeconds(10));
+        cluster.world().heal();
+
+        cluster.converges();
+        assertThat(cluster.world().lostAtMost()).isZero();
+    }
+
+    @Test
     @ShortCase
     void aReplicaThatWasCutOffWhileTheOperatorWasAwayIsPromotedOnlyWhenAUserAcceptsTheLoss() {
         createTwoAsynchronousInstances();

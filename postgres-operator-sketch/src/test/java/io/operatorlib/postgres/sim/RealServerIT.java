@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -55,6 +56,37 @@ class RealServerIT extends ServerContract {
 
         awaits(first, look -> !look.recovering());
         assertThat(first.tryClient(true)).isEmpty();
+    }
+
+    @Test
+    void aMistakeInTheTlsSettingsNeedsARestartWhoseErrorIsQuoted() throws Exception {
+        var first = primary();
+        first.configure(turn("db-1", Map.of("ssl", "on")), "");
+        awaits(first, look -> look.pendingRestart());
+
+        first.stop(true);
+        first.start();
+
+        testbed().await("the start has failed", () -> !first.refusal().isEmpty());
+        assertThat(first.refusal()).startsWith("PostgreSQL does not start: FATAL: could not load server certificate");
+    }
+
+    @Test
+    void whatAlterSystemAndAlterRoleDoToReplicationIsUndone() throws Exception {
+        var first = primary();
+        var testbed = (RealTestbed) testbed();
+        assertThat(testbed.ask("db-1", "alter role replicator password 'another'"))
+                .isPresent();
+        assertThat(testbed.ask("db-1", "alter system set synchronous_standby_names = ''"))
+                .isPresent();
+        assertThat(first.followable(testbed.host("db-1"))).isFalse();
+
+        var synchronous = told(1, "db-1", List.of("db-2"), Map.of());
+        first.configure(synchronous, "");
+        first.admitReplicas();
+
+        awaits(first, look -> look.synchronous().equals(synchronous.synchronousNames()));
+        assertThat(first.followable(testbed.host("db-1"))).isTrue();
     }
 
     @Test

@@ -56,7 +56,7 @@ final class RealTestbed implements ServerTestbed {
             Files.writeString(
                     wrapper,
                     "#!/bin/sh\nexport LD_LIBRARY_PATH=" + libraries + "\n"
-                            + "case \"$1\" in --version|--config-file=*|-Xwqt) " + run + ";; esac\n"
+                            + "case \"$1\" in --version|--config-file=*|-Xwqt|-D) " + run + ";; esac\n"
                             + run + (program.equals("psql") ? "" : ">> " + log) + " 2>> " + log + "\n");
             Files.setPosixFilePermissions(wrapper, EXECUTABLE);
         }

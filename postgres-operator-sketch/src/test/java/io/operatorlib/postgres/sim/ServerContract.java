@@ -37,7 +37,7 @@ abstract class ServerContract {
 
     // ---- words ----
 
-    private static Designation told(long epoch, String primary, List<String> synchronous, Map<String, String> tuned) {
+    static Designation told(long epoch, String primary, List<String> synchronous, Map<String, String> tuned) {
         var members = List.of("db-1", "db-2", "db-3");
         return new Designation(1, epoch, primary, -1, Data.NONE, "", members, synchronous, new TreeMap<>(tuned), "");
     }
@@ -320,7 +320,7 @@ abstract class ServerContract {
         awaits(first, look -> !look.pendingRestart());
     }
 
-    private static Designation turn(String instance, Map<String, String> parameters) {
+    static Designation turn(String instance, Map<String, String> parameters) {
         var members = List.of("db-1", "db-2");
         return new Designation(
                 1, 1, "db-1", -1, Data.NONE, "7", members, List.of(), new TreeMap<>(parameters), instance);

@@ -124,6 +124,7 @@ final class FollowIT {
         try (var etcd = startEtcd()) {
             try (var first = follow(etcd.url())) {
                 first.awaitStored(1);
+                first.awaitStored(etcd.put("compared", "by the next uploader"));
                 change(etcd);
                 try (var second = follow(etcd.url())) {
                     second.awaitReceived(change(etcd));
@@ -132,7 +133,7 @@ final class FollowIT {
                 first.awaitStored(change(etcd));
             }
 
-            assertThat(etcd.revision()).as("only the test has written").isEqualTo(2 + 80);
+            assertThat(etcd.revision()).as("only the test has written").isEqualTo(3 + 80);
             assertThat(countSnapshots()).isOne();
             assertThat(replay("latest").number("provenRevision")).isGreaterThan(2);
             assertRestores(etcd);

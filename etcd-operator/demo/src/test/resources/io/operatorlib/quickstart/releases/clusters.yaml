@@ -93,7 +93,7 @@ spec:
     optional: false
     requireMarker: false
     encryption: {secret: backup-keys}
-    to: {time: "2030-12-24T14:07:30Z", revision: 7, latest: false}
+    to: {time: "2030-12-24T14:07:30Z", revision: 7, latest: false, acceptUnproven: true}
     pod:
       labels: {team: storage}
       annotations: {note: kept}

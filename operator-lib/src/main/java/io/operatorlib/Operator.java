@@ -192,8 +192,8 @@ public final class Operator {
     }
 
     /**
-     * Sets where reconciles are traced when the operator is {@link #run}; with {@link #start} the
-     * {@link OperatorEnvironment} sets it.
+     * Sets where reconciles are traced with {@link #run}, and with {@link #serve} unless its {@link OperatorEnvironment}
+     * has a tracing. With {@link #start}, only the environment sets it.
      */
     public Operator tracing(Tracing to) {
         return new Operator(parts.withTracing(to));
@@ -366,7 +366,8 @@ public final class Operator {
      *     if admission webhooks have no server
      */
     public RunningOperator serve(OperatorEnvironment environment) {
-        return asInstalled().serve(environment);
+        boolean traced = !environment.tracing().equals(Tracing.NONE);
+        return asInstalled().serve(traced ? environment : environment.tracing(parts.tracing()));
     }
 
     private OperatorParts asInstalled() {
@@ -463,7 +464,7 @@ public final class Operator {
 
     private void runWithoutOptions(String... arguments) {
         switch (String.join(" ", arguments)) {
-            case "" -> OperatorProcess.run(name(), parts.tracing(), this::serve);
+            case "" -> OperatorProcess.run(name(), this::serve);
             case "crds", "definitions" -> OperatorProcess.print(crdManifests());
             case "rbac", "roles" -> OperatorProcess.print(rbacManifests());
             case "dry-run" -> OperatorProcess.print(dryRun());

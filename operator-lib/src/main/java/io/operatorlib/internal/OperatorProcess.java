@@ -12,7 +12,6 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.spi.Tracing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -47,10 +46,9 @@ public final class OperatorProcess {
      * Runs until the process is asked to end, or this thread is interrupted.
      *
      * @param name the name of the operator
-     * @param tracing receives each reconcile
      * @param operator starts the operator
      */
-    public static void run(String name, Tracing tracing, Function<OperatorEnvironment, RunningOperator> operator) {
+    public static void run(String name, Function<OperatorEnvironment, RunningOperator> operator) {
         var scheduler = new RealScheduler();
         var connecting = connect(scheduler);
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -60,8 +58,7 @@ public final class OperatorProcess {
             new ProcessorMetrics().bindTo(registry);
             new UptimeMetrics().bindTo(registry);
             var running = operator.apply(OperatorEnvironment.of(connected(connecting), scheduler)
-                    .meterRegistry(registry)
-                    .tracing(tracing));
+                    .meterRegistry(registry));
             try {
                 Log.LOG.info(
                         "started operator={} http={}",

@@ -9,6 +9,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.spi.Tracing;
+import io.operatorlib.testing.apiserver.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,34 @@ class TracingTest {
                 told.add("= " + outcome + " " + problem);
             }
         };
+    }
+
+    @Test
+    void anEmbeddedOperatorUsesItsOwnTracing() {
+        serveOneGreeting(this::trace, Tracing.NONE);
+
+        assertThat(told).contains("greeting default/hello");
+    }
+
+    @Test
+    void theTracingOfTheEnvironmentWinsOverThatOfTheOperator() {
+        serveOneGreeting((controller, namespace, name) -> trace("operator", namespace, name), this::trace);
+
+        assertThat(told).contains("greeting default/hello").doesNotContain("operator default/hello");
+    }
+
+    private static void serveOneGreeting(Tracing ofOperator, Tracing ofEnvironment) {
+        var operator = Operator.named("greeter")
+                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(0))))
+                .tracing(ofOperator)
+                .withoutHttpServer();
+        try (var world = new World()) {
+            world.sim.operator(
+                    () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
+                    ports -> operator.serve(ports.environment().tracing(ofEnvironment)));
+            world.greet("hello", "a");
+            world.sim.pass(World.SOON);
+        }
     }
 
     @Test

@@ -73,8 +73,9 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
                                 .isPresent()
                 ? Optional.of(
                         "etcd still refuses clients without a user, because removing spec.authentication does not turn"
-                                + " authentication off. Set spec.userSecret again. To admit anonymous clients, also set"
-                                + " spec.authentication.enabled to false")
+                                + " authentication off. Set spec.userSecret again. To admit anonymous clients, also put"
+                                + " spec.authentication back with all its users, and set spec.authentication.enabled to false."
+                                + " The operator deletes a user that is no longer listed")
                 : Optional.empty();
     }
 

@@ -154,12 +154,13 @@ class EtcdUsersTest {
             sim.pass(Duration.ofSeconds(10));
             assertThat(cluster.state().condition("SpecAccepted"))
                     .startsWith("False EditRefused")
-                    .contains("spec.userSecret", "spec.authentication.enabled to false");
+                    .contains("spec.userSecret", "with all its users", "spec.authentication.enabled to false");
             assertThat(cluster.model().auth().isEnabled()).isTrue();
 
             cluster.editSpec("userSecret", "\"root\"");
-            cluster.editSpec("authentication", "{\"enabled\": false}");
+            cluster.editSpec("authentication", SHOP.replace("true", "false"));
             reports(cluster, "AnonymousAccepted");
+            assertThat(cluster.model().auth().accepts("shop", "s1")).isTrue();
             cluster.editSpec("authentication", "null");
             cluster.editSpec("userSecret", "null");
             cluster.isStable();

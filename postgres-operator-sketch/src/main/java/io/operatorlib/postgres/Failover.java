@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  *       have received. No write can have been acknowledged since, unless the Lease's term has advanced, and then the
  *       choice is void.
  *   <li>The chosen replica has received the most of all that answered, on the latest timeline. Its lag is known and within the
- *       limit, or a user has {@linkplain Consent accepted the loss}.
+ *       limit, or a user has {@linkplain Consent accepted the loss}. An unknown lag is accepted only after every member has
+ *       reported its data, because waiting longer cannot bring back more.
  *   <li>With synchronous replication, every replica for which a commit may have waited must answer before one is chosen,
  *       and the chosen replica has at least what the last primary had when it was chosen: a primary that no replica
  *       followed may have the only copy.

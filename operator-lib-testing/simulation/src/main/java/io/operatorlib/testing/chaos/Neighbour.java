@@ -2,10 +2,11 @@ package io.operatorlib.testing.chaos;
 
 /**
  * Something else in the cluster that an operator has to get along with. {@link Chaos#neighbours} runs a scenario beside
- * each. A scenario can switch one off:
+ * each. A scenario can switch neighbours off. For a singleton, switch off both that create a second resource:
  *
  * <pre>{@code
  * scenario.withoutNeighbour(Neighbour.SECOND_RESOURCE, "there is one Gateway in each cluster")
+ *         .withoutNeighbour(Neighbour.LONGEST_NAME, "there is one Gateway in each cluster")
  * }</pre>
  */
 public enum Neighbour {

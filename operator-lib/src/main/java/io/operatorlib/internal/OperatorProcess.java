@@ -57,8 +57,8 @@ public final class OperatorProcess {
             new JvmThreadMetrics().bindTo(registry);
             new ProcessorMetrics().bindTo(registry);
             new UptimeMetrics().bindTo(registry);
-            var running = operator.apply(OperatorEnvironment.of(connected(connecting), scheduler)
-                    .meterRegistry(registry));
+            var running = operator.apply(
+                    OperatorEnvironment.of(connected(connecting), scheduler).meterRegistry(registry));
             try {
                 Log.LOG.info(
                         "started operator={} http={}",

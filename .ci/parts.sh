@@ -27,7 +27,7 @@ ON_FINISHED_BUILD=(-Dmaven.main.skip -Dmaven.resources.skip -Dmdep.skip -Denforc
 run_tests() { # run_tests NICENESS LOG_NAME MAVEN_ARGUMENT...
   # --fail-at-end would skip the modules that depend on a failed one
   nice -n "$1" mvn -B -ntp -Dfast "${ON_FINISHED_BUILD[@]}" -DtempDir="surefire-$2" --fail-never "${test_filter[@]}" \
-    "-Dfailsafe.excludesFile=$PWD/$logs/failsafe-excludes.txt" ${projects:+-pl "$projects" -am} "${@:3}"
+    -D{surefire,failsafe}".excludesFile=$PWD/$logs/excludes.txt" ${projects:+-pl "$projects" -am} "${@:3}"
   grep -aq '^\[INFO\] BUILD SUCCESS' <<< "$(tail -n 10 "$logs/$2.log")"
 }
 

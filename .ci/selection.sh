@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # it shares variables with .ci/run
-# Decides which tests .ci/run runs: all, those of some areas, or the quick ones.
+# Decides which tests .ci/run runs: all, those of the gate, the extended ones, those of some areas, or the quick ones.
 
 # The sources of the tests that any change can break: pages, recorded names, and rules for the code.
 REPOSITORY_CHECKS='/(repository|compatibility/gate|architecture)/[A-Za-z]*Test\.java$'
@@ -83,18 +83,46 @@ select_quick_tests() { # select_quick_tests CHANGED_FILES
   keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS"; list_changed_tests "$1")"
 }
 
-select_tests() { # select_tests "AREA...": without an area, all tests
+list_extended_names() { tr -d '\r' < .ci/extended.txt | sed 's/#.*//' | awk 'NF {print $1}'; }
+
+list_extended_sources() {
+  local sources name found
+  sources=$(list_test_sources)
+  for name in $(list_extended_names); do
+    found=$(grep -F "/${name//.//}.java" <<< "$sources" || true)
+    if [ "$(wc -w <<< "$found")" -ne 1 ]; then
+      echo ".ci/extended.txt: $name must name one test class. Correct the name, or add the end of its package." >&2
+      return 2
+    fi
+    echo "$found"
+  done
+}
+
+# A class named *Test still runs in verify, with its small sample. TestReports reads the suffix.
+leave_out_extended() { # leave_out_extended SOURCES
+  sed 's/Test\.java$/&#simulations/' <<< "$1" > "$logs/left-out.txt"
+}
+
+select_tests() { # select_tests "AREA..." SCOPE: the scope is gate or extended; without it and without an area, all tests
+  local extended
+  extended=$(list_extended_sources)
   : > "$logs/left-out.txt"
   if [ -n "$1" ]; then
     projects=$(list_modules_of "$1" | paste -sd, -)
     keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS|^(${projects//,/|})/src/")"
+  elif [ "$2" = extended ]; then
+    keep_only "$extended"
+  elif [ "$2" = gate ]; then
+    leave_out_extended "$extended"
   fi
   {
-    echo '**/*$*' # Failsafe's default: nested classes
-    to_class_patterns < "$logs/left-out.txt"
+    echo '**/*$*' # the default of Surefire and Failsafe: nested classes
+    sed 's/#simulations$//' "$logs/left-out.txt" | to_class_patterns
     ! is_selected comparison || echo "**/$COMPARISON.java"
-  } > "$logs/failsafe-excludes.txt"
+  } > "$logs/excludes.txt"
 }
+
+name_extended_tests() { echo "== left to .ci/run extended: $(list_extended_names | xargs)"; }
 
 name_changed_slow_tests() { # name_changed_slow_tests CHANGED_FILES
   local source names=''

@@ -17,7 +17,7 @@ on:
       minutes:
         type: number
         # with an empty cache, the gate first builds Kubernetes, etcd and the earlier releases
-        default: 120
+        default: 180
       result:
         description: A folder to upload if the script succeeds
         type: string

@@ -9,7 +9,7 @@ jobs:
   test:
     uses: ./.github/workflows/debian.yml
     with:
-      command: .ci/run
+      command: .ci/run all
       name: jdk-17
   build:
     uses: ./.github/workflows/debian.yml

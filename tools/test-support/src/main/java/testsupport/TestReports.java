@@ -68,7 +68,10 @@ public final class TestReports {
     private final List<Timing> timings = new ArrayList<>();
     private int passed;
 
-    /** @param leftOut the source files of the classes that were not meant to run, from the root */
+    /**
+     * @param leftOut the source files of the classes that were not meant to run, from the root. With {@code #simulations} after the
+     *     name, only the large samples of the class were left out.
+     */
     TestReports(Path root, List<Part> parts, List<String> leftOut) {
         this.leftOut = leftOut.stream().map(root::resolve).toList();
         this.root = root;
@@ -138,10 +141,10 @@ public final class TestReports {
                 checkReport(module, name, part);
             }
             if (USES_SAMPLES.matcher(text).find()) {
-                if (part == Part.VERIFY) {
-                    checkReport(module, name, Part.SIMULATIONS);
-                } else {
+                if (part != Part.VERIFY) {
                     problems.add(name + " never gets its large samples: end its name with Test");
+                } else if (!leftOut.contains(Path.of(source + "#simulations"))) {
+                    checkReport(module, name, Part.SIMULATIONS);
                 }
             }
         } else if (!name.endsWith("Nightly")) {

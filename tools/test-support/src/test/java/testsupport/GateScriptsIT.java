@@ -29,6 +29,9 @@ class GateScriptsIT {
                 "tools/test QueueTest#wroks",
                 ".ci/run ectd",
                 ".ci/run quick etcd",
+                ".ci/run quick all",
+                ".ci/run all extended",
+                ".ci/run extended etcd",
                 "SINCE=typo .ci/run quick",
                 "tools/nightly --minutes 0",
                 "tools/nightly --minutes 1 typo"
@@ -157,10 +160,48 @@ class GateScriptsIT {
     }
 
     @Test
-    void aBadlyFormattedSourceFailsTheGate() throws IOException {
+    void theGateLeavesOutTheExtendedClassesAndNamesThem() throws IOException {
+        pretendRootOnLinux();
+
+        assertThat(run(0, ".ci/run")).contains("left to .ci/run extended: MemberTest p.MemberE2E");
+
+        assertThat(checkout.read("target/ci/excludes.txt").lines()).contains("p/MemberTest.java", "p/MemberE2E.java");
+        assertThat(checkout.read("target/ci/left-out.txt")).contains("MemberTest.java#simulations", "MemberE2E.java\n");
+        assertThat(checkout.calls().lines())
+                .filteredOn(call -> call.startsWith("mvn -B -ntp verify"))
+                .singleElement()
+                .asString()
+                .doesNotContain("excludesFile", "includesFile");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all", "extended", "etcd", "simulations e2e"})
+    void everyOtherCallRunsTheExtendedClasses(String arguments) throws IOException {
+        pretendRootOnLinux();
+
+        assertThat(run(0, ".ci/run " + arguments)).contains("simulations passed", "e2e passed");
+
+        assertThat(checkout.read("target/ci/excludes.txt")).doesNotContain("Member");
+    }
+
+    @Test
+    void aMisspelledExtendedClassIsRefusedBeforeAnyBuild() throws IOException {
+        checkout.write(".ci/extended.txt", "MembreTest\n");
+
+        assertThat(run(2, ".ci/run simulations")).contains("MembreTest must name one test class");
+        assertThat(checkout.calls()).isEmpty();
+    }
+
+    private void pretendRootOnLinux() throws IOException {
+        checkout.write("tools/try-image", "#!/bin/sh\n");
         checkout.write("tools/test-programs", "#!/bin/sh\n");
         checkout.write("bin/id", "#!/bin/sh\necho 0\n");
         checkout.write("bin/uname", "#!/bin/sh\necho Linux\n");
+    }
+
+    @Test
+    void aBadlyFormattedSourceFailsTheGate() throws IOException {
+        pretendRootOnLinux();
 
         assertThat(run(1, "FAILING=spotless:check .ci/run")).contains("format FAILED", "e2e has not run");
     }

@@ -41,6 +41,7 @@ final class ScriptedCheckout {
         for (String tool : List.of("bin/mvn", "bin/java", "tools/check-scripts", "tools/site")) {
             write(tool, TOOL);
         }
+        write(".ci/extended.txt", "# slow\r\nMemberTest # with a reason\r\n\r\np.MemberE2E\r\n");
         write(".gitignore", "target\n");
         write("target/calls", "");
         write("pom.xml", "<module>operator-lib</module>\n<module>etcd-operator</module>\n");

@@ -129,6 +129,15 @@ class TestReportsTest {
     }
 
     @Test
+    void aClassWhoseLargeSamplesAreLeftOutMustStillRunWithTheSmallOnes() throws IOException {
+        source("OneTest", "int seeds = Samples" + ".size(1, 10);");
+        var leftOut = List.of("a/b/src/test/java/p/OneTest.java#simulations");
+
+        assertThat(new TestReports(root, List.of(Part.values()), leftOut).check())
+                .containsExactly("p.OneTest has not run");
+    }
+
+    @Test
     void anExceededDeadlineIsAProblemAlsoIfTheTestHasPassed() throws IOException {
         source("OneIT", "");
         report("failsafe", "OneIT", PASSED);

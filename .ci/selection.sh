@@ -98,7 +98,7 @@ list_extended_sources() {
   done
 }
 
-# A class named *Test still runs in verify, with its small sample. TestReports reads the suffix.
+# Of a class named *Test, verify still runs the short cases and small samples, if it has any. TestReports reads the suffix.
 leave_out_extended() { # leave_out_extended SOURCES
   sed 's/Test\.java$/&#simulations/' <<< "$1" > "$logs/left-out.txt"
 }

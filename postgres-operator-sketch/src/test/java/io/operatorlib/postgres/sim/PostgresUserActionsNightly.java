@@ -39,20 +39,20 @@ class PostgresUserActionsNightly {
         var scenario = twoInstances()
                 .destructiveEdit("switch over", TestCluster::switchOver)
                 .destructiveEdit("shrink", cluster -> cluster.resize(1));
-        run(UserAction.DELETED_CHILD, scenario);
+        run(UserAction.CHILD_DELETED, scenario);
     }
 
     @Test
     void aRefusedLabelStopsNoFailover() {
         var scenario = twoInstances()
                 .edit("label", cluster -> cluster.edit("{\"pod\":{\"labels\":{\"chart\":\"pg-1.2.3\"}}}"));
-        run(UserAction.REFUSED_EDIT, scenario);
+        run(UserAction.EDIT_REFUSED, scenario);
     }
 
     @Test
     void noReplicaIsDeletedForAPodThatIsRefused() {
         run(
-                UserAction.REFUSED_EDIT,
+                UserAction.EDIT_REFUSED,
                 twoInstances().destructiveEdit("more memory", cluster -> cluster.changePods("2Gi")));
     }
 }

@@ -119,7 +119,7 @@ class UserActionsTest {
     @Test
     void podsMustGetTheirChangedVariables() {
         assertFound(
-                UserAction.CHANGED_VARIABLE,
+                UserAction.VARIABLE_CHANGED,
                 "old variables of configmaps default/books-settings",
                 sound -> scenario(seen -> {
                     var settings = settings(seen, seen.spec().image());
@@ -156,7 +156,7 @@ class UserActionsTest {
     @Test
     void aDeletedChildMustReturnUnlessAConditionNamesIt() {
         String table = assertFound(
-                UserAction.DELETED_CHILD,
+                UserAction.CHILD_DELETED,
                 "configmaps default/books-settings is not created again",
                 sound -> scenario(seen -> seen.remembered("made").isEmpty()
                         ? report(seen).apply(settings(seen, "x")).remember("made", "yes")
@@ -172,7 +172,7 @@ class UserActionsTest {
     @Test
     void aDeletedRecordMustNotStartAnew() {
         assertFound(
-                UserAction.DELETED_CHILD,
+                UserAction.CHILD_DELETED,
                 "returns with other content",
                 sound -> scenario(seen -> {
                     String first = seen.remembered("first").orElse(seen.spec().image());
@@ -185,7 +185,7 @@ class UserActionsTest {
     @Test
     void aVolumeNeedsItsPassword() {
         String table = assertFound(
-                UserAction.DELETED_CHILD,
+                UserAction.CHILD_DELETED,
                 "returns with a new value of data.password",
                 sound -> scenario(seen -> {
                     var login = new V1Secret().metadata(seen.childMeta("login"));
@@ -213,7 +213,7 @@ class UserActionsTest {
     @Test
     void aRefusedWriteMustNotKeepALostPodAway() {
         assertFound(
-                UserAction.REFUSED_EDIT,
+                UserAction.EDIT_REFUSED,
                 "books-server is lost and not replaced while a write of configmaps default/books-settings is refused",
                 sound -> scenario(seen -> {
                     var settings = settings(seen, seen.spec().image());
@@ -228,7 +228,7 @@ class UserActionsTest {
     @Test
     void aPodIsNotGivenUpForARefusedSuccessor() {
         assertFound(
-                UserAction.REFUSED_EDIT,
+                UserAction.EDIT_REFUSED,
                 "deleted pods default/books-server, although its successor is refused",
                 sound -> scenario(seen -> {
                     var desired = pod(seen, seen.spec().image());
@@ -288,7 +288,7 @@ class UserActionsTest {
                         .into(folder)
                         .userActions(scenario(Stores::withSearch))
                         .missing())
-                .containsExactly("CHANGED_VARIABLE: no edit changes settings while pods run");
+                .containsExactly("VARIABLE_CHANGED: no edit changes settings while pods run");
     }
 
     @LargeOnly

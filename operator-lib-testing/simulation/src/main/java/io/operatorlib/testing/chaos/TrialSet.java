@@ -90,10 +90,10 @@ record TrialSet(
             case OFF_AND_ON ->
                 new Source(
                         kind, OffAndOn::trials, "the spec has nothing optional, and no edit adds or removes a child");
-            case CHANGED_VARIABLE ->
+            case VARIABLE_CHANGED ->
                 new Source(kind, ChangedVariables::trials, "no edit changes settings while pods run");
-            case DELETED_CHILD -> new Source(kind, DeletedChildren::trials, "the operator has no children");
-            case REFUSED_EDIT ->
+            case CHILD_DELETED -> new Source(kind, DeletedChildren::trials, "the operator has no children");
+            case EDIT_REFUSED ->
                 new Source(kind, RefusedEdits::trials, "no pod runs, or no edit brings a new text into a child");
             case PODS_NEVER_START -> new Source(kind, PodsNeverStart::trials, "no workload runs pods");
             case EXPORTED_COPY -> new Source(kind, ExportedCopies::trials, NO_RESOURCE);

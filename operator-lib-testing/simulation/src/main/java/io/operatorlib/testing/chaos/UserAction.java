@@ -12,13 +12,13 @@ public enum UserAction {
     OFF_AND_ON,
 
     /** An edit changes a ConfigMap or a Secret from which running pods have their environment variables. */
-    CHANGED_VARIABLE,
+    VARIABLE_CHANGED,
 
     /** Each object that the operator has made is deleted, one in each run. Claims, volumes and namespaces are spared. */
-    DELETED_CHILD,
+    CHILD_DELETED,
 
     /** Kubernetes refuses the children that have the new value of an edit, and then a pod is lost. */
-    REFUSED_EDIT,
+    EDIT_REFUSED,
 
     /** The pods of a workload never start: those of a new resource, or those of an edit, which the user then reverts. */
     PODS_NEVER_START,

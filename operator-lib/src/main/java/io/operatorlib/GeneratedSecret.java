@@ -130,7 +130,11 @@ public final class GeneratedSecret {
         return new GeneratedSecret(template, values, options, Objects.requireNonNull(request));
     }
 
-    /** The text of {@link #rotatedPer}; empty if that was not called. */
+    /**
+     * The text of {@link #rotatedPer}; empty if that was not called.
+     *
+     * @hidden
+     */
     public Optional<String> rotationRequest() {
         return Optional.ofNullable(rotation);
     }

@@ -345,15 +345,6 @@ public final class Operator {
     }
 
     /**
-     * The CRDs of {@link #crdManifests}, for the test kit.
-     *
-     * @hidden
-     */
-    public List<Crd> declaredCrds() {
-        return parts.declaredCrds();
-    }
-
-    /**
      * Starts the operator inside your own application, and returns at once. Like {@link #run}, this method starts the
      * controllers, the server for probes and metrics, the webhooks, the event sources and the check of permissions.
      * Call {@link RunningOperator#stop} when your application ends.

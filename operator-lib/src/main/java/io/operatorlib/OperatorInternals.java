@@ -3,6 +3,7 @@ package io.operatorlib;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.install.InstallManifest;
 import io.operatorlib.leader.LeaderElection;
@@ -39,6 +40,11 @@ public final class OperatorInternals {
         var installed = outside ? parts.withConversion(Optional.empty()).withAdmission(List.of()) : parts;
         return InstallManifest.yaml(
                 installed.definition(), List.of("--image", "simulated", "--namespace", namespace(), "--skip-crds"));
+    }
+
+    /** The CRDs of {@link Operator#crdManifests}. */
+    public List<Crd> crds() {
+        return parts.declaredCrds();
     }
 
     /** What its webhook server converts. */

@@ -139,7 +139,11 @@ public record ConversionServer(
         return certificatesFrom(folder.toUri().toString());
     }
 
-    /** The folder of {@link #managedElsewhere}; empty if the certificates are in a Secret. */
+    /**
+     * The folder of {@link #managedElsewhere}; empty if the certificates are in a Secret.
+     *
+     * @hidden
+     */
     public Optional<Path> certificateFolder() {
         return secret.startsWith(FOLDER) ? Optional.of(Path.of(URI.create(secret))) : Optional.empty();
     }

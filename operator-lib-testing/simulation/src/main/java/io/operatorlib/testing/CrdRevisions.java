@@ -1,6 +1,7 @@
 package io.operatorlib.testing;
 
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorInternals;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.internal.revisions.ReleaseCheck;
 import io.operatorlib.testing.internal.revisions.RevisionFiles;
@@ -35,7 +36,7 @@ public final class CrdRevisions {
         try {
             boolean existed = Files.exists(file);
             var files = new RevisionFiles(file);
-            List<Crd> crds = operator.declaredCrds();
+            List<Crd> crds = new OperatorInternals(operator).crds();
             if (crds.isEmpty()) {
                 throw new AssertionError("the operator has no CRD to check: add one with Operator.crd");
             }

@@ -91,12 +91,18 @@ public final class Requests {
     /**
      * Refuses the requests in a way that a client library does not retry. The reply has the HTTP status 424, and the error's
      * code only in its body. fabric8 then throws at once what it would throw after its last retry.
+     *
+     * @hidden
      */
     public Rule failBefore(ApiFault.Refuse error) {
         return fail(error, false);
     }
 
-    /** Like {@link #failBefore}, but the error replaces the reply to a request that the API server has accepted. */
+    /**
+     * Like {@link #failBefore}, but the error replaces the reply to a request that the API server has accepted.
+     *
+     * @hidden
+     */
     public Rule failAfter(ApiFault.Refuse error) {
         return fail(error, true);
     }
@@ -106,7 +112,11 @@ public final class Requests {
                 .add(new Reaction.Fail(error, afterwards));
     }
 
-    /** Gives an observer the headers of the requests when they arrive. Their names are in lower case. */
+    /**
+     * Gives an observer the headers of the requests when they arrive. Their names are in lower case.
+     *
+     * @hidden
+     */
     public Rule observeHeaders(Consumer<Map<String, List<String>>> observer) {
         return add(new Reaction.Headers(observer));
     }

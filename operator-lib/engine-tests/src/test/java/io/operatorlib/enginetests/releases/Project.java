@@ -5,6 +5,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorInternals;
 import io.operatorlib.Plan;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
@@ -77,7 +78,7 @@ record Project(Sequence sequence, SpecTypes types, String id, int port, Path fol
 
     /** The CRD that an administrator applies, in JSON. */
     String printCrd(Release release) {
-        return operator(release).declaredCrds().get(0).json();
+        return new OperatorInternals(operator(release)).crds().get(0).json();
     }
 
     private Crd crd(Release release) {

@@ -2,6 +2,7 @@ package io.operatorlib.enginetests.releases;
 
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.OperatorInternals;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.http.WebhookListener;
@@ -78,7 +79,7 @@ final class SimulatedSite implements Site, AutoCloseable {
                             AdmissionRules.NONE,
                             ports.kubeApi(),
                             ports.scheduler(),
-                            operator.declaredCrds(),
+                            new OperatorInternals(operator).crds(),
                             answers -> listen(Objects.requireNonNull(answers.get(ConversionServer.PATH))),
                             ConversionWebhookManager.USUAL));
             running = operator.start(ports.environment());

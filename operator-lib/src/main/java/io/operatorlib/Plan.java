@@ -30,21 +30,25 @@ import org.jspecify.annotations.Nullable;
  *         .condition(Condition.ready(ready > 0, "Serving", "ready replicas: " + ready));
  * }</pre>
  *
- * <p>The library carries out the steps from top to bottom, and then writes the status. With {@link Defaults#V0_3}:
+ * <p>Building a plan changes nothing in the cluster. Each call such as {@code apply} adds a step. After your reconciler
+ * has returned, the library carries out the steps in order, and then writes the status. With {@link Defaults#V0_3}:
  *
  * <ul>
- *   <li>A step that fails stops the plan. So do {@link #applyAndWait} and {@link #waitUntil} while they wait.
- *   <li>After another step that waits, such as an incomplete {@link Rollout}, objects are still applied, created and generated. The plan
- *       stops at the next step that would run an action, patch, delete, prune or remember something.
- *   <li>An {@linkplain #independently(UnaryOperator) independent} part holds back no later step, except {@link #prune()}.
+ *   <li>If a step fails, the library skips the later steps, and reconciles again after a delay.
+ *   <li>{@link #applyAndWait} and {@link #waitUntil} stop the plan while they wait, for example for a database.
+ *   <li>If you {@code apply} a {@link Rollout} or a Job that is not complete yet, later steps still apply, create and
+ *       generate objects, because the pods may need those objects. The plan stops before the next step that cannot be
+ *       taken back, such as {@code run}, {@code patch}, {@code delete}, {@code prune} or {@code remember}.
+ *   <li>Put optional steps into {@link #independently(UnaryOperator)}. If such a step fails or waits, the rest of the
+ *       plan still runs, except {@link #prune()}.
  * </ul>
  *
  * @param status the new status; null leaves the stored fields unchanged. Fields and conditions that others have
  *     written stay in either case
- * @param steps in order
- * @param conditions one of each type
+ * @param steps the writes and actions, in the order in which they run
+ * @param conditions the conditions to report, one of each type
  * @param notes the Kubernetes Events
- * @param finalizers those that a plan with {@link Defaults#V0_2} keeps
+ * @param finalizers the finalizers that a plan with {@link Defaults#V0_2} keeps
  * @param requeueAfter when to reconcile again, even if nothing changes
  */
 public record Plan<T>(

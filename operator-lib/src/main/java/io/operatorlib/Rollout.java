@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Deployment, StatefulSet, DaemonSet or Job that you want, compared with the one in the cluster. Use a rollout to
- * report {@code Ready} only when the new pods run, or to hold back later steps with {@link Plan#applyAndWait}. A
- * rollout is immutable.
+ * The desired state of a Deployment, StatefulSet, DaemonSet or Job, with the cluster's progress towards that state.
+ * Use a rollout to report {@code Ready} only when the new pods run, or to hold back later steps with
+ * {@link Plan#applyAndWait}. A rollout is immutable.
  *
  * <pre>{@code
  * var server = Rollout.of(seen, deployment(seen));

@@ -22,13 +22,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CustomResourceDefinition of a kind: an immutable value, which the operator applies at startup.
+ * The CustomResourceDefinition of a kind. Pass it to {@code Operator.crd}, and the operator applies it at startup. An
+ * immutable value: each setting returns a new CRD.
  *
  * <pre>{@code
  * static final Crd CRD = Crd.hub(Kind.of("example.com", "v1", "Site", SiteSpec.class, SiteStatus.class))
+ *         .revision(1)
  *         .shortNames("st")
  *         .printerColumn("Host", ".spec.host");
  * }</pre>
+ *
+ * <p>The <em>hub</em> is the API version in which Kubernetes stores the resources. If your kind has only one version,
+ * that version is the hub. Raise the {@linkplain #revision(int) revision} whenever you change the CRD, so that an older
+ * release of your operator leaves the newer CRD alone.
  *
  * <p>The schema is generated from the kind's types, which are records, beans, Immutables values or client-java's model classes,
  * and from the annotations of this package. The status subresource is always on. The status has {@code conditions} and

@@ -46,10 +46,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A simulated Kubernetes cluster: an API server in memory, the operator, and a user who edits objects.
+ * A simulated Kubernetes cluster: an API server in memory, the operator, and a user who edits objects. The functions of
+ * a chaos scenario get the cluster as their argument, to act as that user or to check the result:
  *
- * <p>{@link #get} and {@link #list} read the server's state directly, without letting other threads run first: conditions
- * and invariants can use them.
+ * <pre>{@code
+ * scenario.edit("the Service is deleted", cluster -> cluster.delete(V1Service.class, "hello"))
+ *         .eventually("the Service exists", cluster -> cluster.get(V1Service.class, "hello").isPresent())
+ * }</pre>
+ *
+ * <p>{@link #get} and {@link #list} read the server's state directly, without letting other threads run first. So you
+ * can call both methods in expectations and invariants.
  *
  * <p>Methods that take a kind name an object as {@code "namespace/name"}, or as {@code "name"} if it is in {@code default} or
  * has no namespace.

@@ -33,9 +33,17 @@ import java.util.stream.LongStream;
 import org.immutables.value.Value;
 
 /**
- * Runs {@linkplain ChaosScenario scenarios} with injected faults: systematically, one fault in each run, or at random,
- * several faults in each run. A {@link ChaosTest} gets one as its parameter. An immutable value: each setting returns a new
- * one.
+ * The test runner that injects faults into a {@link ChaosScenario}, in a simulated cluster and in virtual time. A
+ * {@link ChaosTest} gets the runner as its parameter. An immutable value: each setting returns a new runner.
+ *
+ * <pre>{@code
+ * chaos.crashPoints(scenario).orThrow();  // crashes the operator before and after each write
+ * chaos.missedEvents(scenario).orThrow(); // lets the operator miss each watch event
+ * chaos.play(scenario);                   // mixes faults and edits at random
+ * }</pre>
+ *
+ * <p>The first two checks inject one fault in each run, and return a report whose {@code orThrow()} fails the test if a
+ * run has failed. {@link #play(ChaosScenario)} injects several faults in each run, and throws by itself.
  *
  * <p>Every random run has a seed, which decides its faults, its edits and the order of all threads. The same seed gives the
  * same run on every machine. A failure names the fewest steps that reproduce it, with the command to replay them.

@@ -37,7 +37,16 @@ import org.immutables.value.Value;
  * A test scenario for {@link Chaos}: an operator, the objects that exist at first, the edits that users make, the faults
  * that can occur, and what must be true afterwards. An immutable value: each method returns a new one.
  *
- * <p>{@link ChaosTest} has an example.
+ * <pre>{@code
+ * var scenario = ChaosScenario.ofOperator("website", WebsiteOperator::operator)
+ *         .given(WEBSITE, "hello", new WebsiteSpec("Hello", "It works."))
+ *         .edit("another title", WEBSITE, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
+ *         .eventually("the page exists", cluster -> cluster.get(V1ConfigMap.class, "hello-page").isPresent());
+ * chaos.play(scenario);
+ * }</pre>
+ *
+ * <p>Every scenario has common faults, such as a crash of the operator. Add your own with {@link #fault(Fault)}.
+ * {@link ChaosTest} shows a whole test.
  *
  * <p>Every run calls the functions of a scenario again, and several runs can be in progress at once: the functions must
  * not share mutable state.

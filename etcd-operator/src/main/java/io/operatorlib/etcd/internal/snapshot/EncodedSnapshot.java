@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Reads single pages of a stored snapshot that can be decoded only from its beginning. A page before the present position starts
- * the download again. That is rare: besides the root, which the index has, a {@link KeyTree} usually needs one page.
+ * the download again. That is rare: a {@link KeyTree} usually needs only the root and the last leaf, which the upload has kept.
  */
 final class EncodedSnapshot implements KeyTree.Source, AutoCloseable {
     private static final int BUFFER = 1 << 16;
@@ -34,7 +34,9 @@ final class EncodedSnapshot implements KeyTree.Source, AutoCloseable {
         this.progress = progress;
     }
 
-    KeyTree readTree(PageIndex index) {
+    /** @param known pages by their offsets, which need no download */
+    KeyTree readTree(PageIndex index, Map<Long, byte[]> known) {
+        pages.putAll(known);
         pages.put(index.rootOffset(), index.rootPage());
         return KeyTree.read(index, this);
     }

@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import java.util.Map;
+import io.operatorlib.etcd.internal.snapshot.content.LastLeaves;
 import com.google.common.io.CountingOutputStream;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -193,7 +195,7 @@ public final class SaveCommand {
         var sent = upload(member, key);
         EtcdMember next;
         try {
-            var keys = readTree(key, sent.index());
+            var keys = readTree(key, sent);
             var verification = new Verification(store, encoding, etcd, progress)
                     .verify(key, sent.size(), sent.sha256(), keys, member);
             next = verification.again();
@@ -234,11 +236,12 @@ public final class SaveCommand {
         return encoding.suffix().isEmpty();
     }
 
-    private record Sent(PageIndex index, long size, String sha256, long storedBytes) {}
+    private record Sent(PageIndex index, Map<Long, byte[]> lastLeaves, long size, String sha256, long storedBytes) {}
 
     private Sent upload(EtcdMember member, String key) {
         var digest = new SnapshotDigest();
-        var index = new PageIndex();
+        var lastLeaves = new LastLeaves(member.status().getHeader().getRevision());
+ var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves::add);
         try (var upload = store.create(key)) {
             var stored = new CountingOutputStream(upload.asStream());
             var out = encoding.encode(stored); // not closed after a failure, which would write to the failed upload
@@ -254,7 +257,7 @@ public final class SaveCommand {
             String sha256 = digest.finish("what " + member.endpoint() + " sent");
             out.close();
             complete(upload, key);
-            return new Sent(index, digest.size(), sha256, stored.getCount());
+            return new Sent(index, lastLeaves.byOffset(), digest.size(), sha256, stored.getCount());
         } catch (ContentException e) {
             throw notADatabase(member, e);
         } catch (IOException e) {
@@ -277,12 +280,12 @@ public final class SaveCommand {
         }
     }
 
-    private KeyTree readTree(String key, PageIndex index) {
+    private KeyTree readTree(String key, Sent sent) {
         if (isPlain()) {
-            return KeyTree.read(index, (offset, length) -> store.read(key, offset, length));
+            return KeyTree.read(sent.index(), (offset, length) -> store.read(key, offset, length));
         }
         try (var file = new EncodedSnapshot(store, key, encoding, progress)) {
-            return file.readTree(index);
+            return file.readTree(sent.index(), sent.lastLeaves());
         }
     }
 

@@ -38,6 +38,19 @@ final class StoreFaultsIT {
     }
 
     @Test
+    void anEncodedSnapshotIsDownloadedOnlyOnceForItsVerification() throws IOException {
+        try (var job = new StoreJob(stores, Kind.S3)) {
+            job.large();
+
+            assertThat(job.save("--compression=gzip").verified()).isTrue();
+
+            assertThat(job.front.calls)
+                    .filteredOn(call -> call.method().equals("GET") && call.target().contains(".db.gz"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void credentialsThatMayListOnlySnapshotsGetTheNewestWithAWarning() throws IOException {
         try (var job = new StoreJob(stores, Kind.S3)) {
             var saved = job.save();

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot.content;
 
+import java.util.function.ObjIntConsumer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -28,12 +29,22 @@ public final class PageIndex {
     public static final int BEGINNING = MAGIC_AT + Integer.BYTES;
 
     private final Map<Integer, int[]> branches = new HashMap<>();
+    private final ObjIntConsumer<byte[]> listener;
     private byte[] page = new byte[SMALLEST_PAGE];
     private int filled;
     private int number;
     private int root;
     private byte[] rootPage = {};
     private long transaction = -1;
+
+    public PageIndex() {
+        this((bytes, place) -> {});
+    }
+
+    /** @param listener gets each page with its number, in an array that the next page overwrites */
+    public PageIndex(ObjIntConsumer<byte[]> listener) {
+        this.listener = listener;
+    }
 
     /** Tells whether a file that begins like this is a database of etcd. */
     public static boolean isBeginning(byte[] first) {
@@ -72,6 +83,7 @@ public final class PageIndex {
         if (read.type() == Page.BRANCH && read.number() == number && read.furtherPages() == 0) {
             addBranch(read);
         }
+        listener.accept(page, number);
         number++;
         filled = 0;
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -144,6 +145,23 @@ final class AvailabilityTest {
         assertThat(cluster.steps().toString().contains("Remove[db-a")).isEqualTo(replaced);
         etcd.state(new V1ContainerState().running(new V1ContainerStateRunning()));
         assertThat(cluster.steps()).as("it has started since").isEmpty();
+    }
+
+    /** A learner is silent while it loads a large database, and the kubelet reports its second start only seconds later. */
+    @ParameterizedTest
+    @CsvSource({"false, cannot fetch cluster info from peer urls", "true, panic: tocommit(7) is out of range"})
+    void aLearnerIsNotReplacedBecauseItsFirstStartFoundNoPeer(boolean replaced, String log) {
+        var cluster = new ClusterFixture(PERSISTENT).formed().known().notReady("db-a");
+        var known = ((ExternalState.Known<Membership>) cluster.membership).value();
+        var members = new ArrayList<>(known.members());
+        members.set(
+                0, new Membership.Member(members.get(0).id(), "db-a", cluster.url("db-a"), true, true, new Membership.Silent("busy")));
+        cluster.membership = ExternalState.known(new Membership(known.clusterId(), known.leader(), members));
+        pod(cluster, "db-a").getMetadata().putAnnotationsItem(Annotations.JOIN_MEMBERS, "db-a=a,db-b=b,db-c=c");
+        var exit = new V1ContainerState().terminated(new V1ContainerStateTerminated().exitCode(1).message(log));
+        pod(cluster, "db-a").getStatus().addContainerStatusesItem(new V1ContainerStatus().name("etcd").state(exit));
+
+        assertThat(cluster.steps().toString().contains("Remove[db-a")).isEqualTo(replaced);
     }
 
     private static ClusterFixture onOneOfTwoNodes(String spec) {

@@ -1,5 +1,8 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
+import java.util.Optional;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.operatorlib.Pods;
@@ -43,6 +46,15 @@ public final class JoinFlags {
     /** Tells whether a pod has these flags. Those of earlier releases have fixed ones. */
     public static boolean areIn(PodView pod) {
         return pod.annotations().containsKey(Annotations.JOIN_STATE);
+    }
+
+    /** Tells whether a pod still has the flags of its first start, and not those of a member that has {@link #joined}. */
+    static boolean nameOtherMembers(V1Pod pod) {
+        return Optional.ofNullable(pod.getMetadata())
+                .map(V1ObjectMeta::getAnnotations)
+                .map(annotations -> annotations.get(Annotations.JOIN_MEMBERS))
+                .filter(members -> members.contains(","))
+                .isPresent();
     }
 
     static void addVariables(V1Container etcd) {

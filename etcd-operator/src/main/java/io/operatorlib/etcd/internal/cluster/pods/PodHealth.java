@@ -58,6 +58,7 @@ public record PodHealth(
     static PodHealth of(V1Pod pod) {
         var etcd = Pods.containerStatus(pod, Containers.ETCD);
         var ready = Pods.condition(pod, "Ready");
+        boolean joining = JoinFlags.nameOtherMembers(pod);
         // the node controller changes Ready only; the kubelet would have changed both
         boolean nodeAway = (ready.filter(any -> "False".equals(any.getStatus()))
                                 .filter(any -> !"ReadinessGatesNotReady".equals(any.getReason()))
@@ -81,11 +82,11 @@ public record PodHealth(
                 etcd.filter(container -> isStarting(container, time(ready))).isPresent(),
                 etcd.filter(container -> state(container).getRunning() == null)
                         .flatMap(PodHealth::lastExit)
-                        .filter(TerminationCause::isMissingData)
+                        .filter(exit -> TerminationCause.isMissingData(exit, joining))
                         .isPresent(),
                 etcd.filter(container -> !hasBeenReady(container, time(ready)))
                         .flatMap(PodHealth::lastExit)
-                        .filter(TerminationCause::isMissingData)
+                        .filter(exit -> TerminationCause.isMissingData(exit, joining))
                         .isPresent(),
                 MemberProbes.killsWithoutReadsAfter(pod).orElse(null));
     }

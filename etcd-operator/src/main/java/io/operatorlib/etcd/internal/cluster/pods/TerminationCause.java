@@ -33,19 +33,25 @@ final class TerminationCause {
      * termination message, so the function that panics counts, too.
      */
     private static final Pattern MISSING_DATA = Pattern.compile("has already been bootstrapped"
-            + "|cannot fetch cluster info from peer urls"
             + "|error validating peerURLs"
             + "|tocommit\\(\\d+\\) is out of range"
             + "|\\(\\*raftLog\\)\\.commitTo");
 
+    /** How etcd exits at a first start if no other member answers it, or if its flags name no other member. */
+    private static final String NO_PEER = "cannot fetch cluster info from peer urls";
+
     private TerminationCause() {}
 
-    /** Tells whether etcd has found its data directory empty, or older than what the member has acknowledged. */
-    static boolean isMissingData(V1ContainerStateTerminated ended) {
+    /**
+     * Tells whether etcd has found its data directory empty, or older than what the member has acknowledged.
+     *
+     * @param joining whether the member is new. With TLS, the other members refuse it until DNS has its name, which is no loss
+     */
+    static boolean isMissingData(V1ContainerStateTerminated ended, boolean joining) {
         return Objects.requireNonNullElse(ended.getMessage(), "")
                 .lines()
                 .filter(line -> !line.startsWith("{") || FATAL.matcher(line).find())
-                .anyMatch(line -> MISSING_DATA.matcher(line).find());
+                .anyMatch(line -> MISSING_DATA.matcher(line).find() || (!joining && line.contains(NO_PEER)));
     }
 
     /** The cause, or an empty text if it is not known. */

@@ -49,6 +49,11 @@ public final class ObjectStore implements AutoCloseable {
                 """.formatted(name, Servers.S3_KEY, Servers.S3_SECRET, host, Servers.S3_PORT);
     }
 
+    /** The file of an object, or the folder of a prefix. */
+    public Path file(String name) {
+        return bucket.resolve(name);
+    }
+
     /** The content of an object. */
     public byte[] read(String name) throws IOException {
         return Files.readAllBytes(bucket.resolve(name));

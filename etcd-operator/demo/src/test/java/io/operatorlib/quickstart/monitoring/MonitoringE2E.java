@@ -1,5 +1,6 @@
 package io.operatorlib.quickstart.monitoring;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
@@ -118,7 +119,7 @@ class MonitoringE2E {
             var writers = PLAIN.stream()
                     .map(name -> LoadWriter.paced("key/", () -> admin.endpoints(name), MemberAccess::client))
                     .toList();
-            try (var prometheus = new Prometheus(admin.client(), folder)) {
+            try (var prometheus = new Prometheus(admin.client(), folder, Duration.ofSeconds(1))) {
                 // the durations of reconciles need one between two scrapes
                 awaitData(prometheus, Set.of("etcd_cluster_phase"));
                 admin.edit("hibernated", "{resources: {requests: {memory: '64Mi'}}}");

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.monitoring;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
@@ -36,25 +35,31 @@ import testsupport.Servers;
 
 /**
  * A process of a real Prometheus with the shipped configuration and rules. Debian builds it without the discovery of pods, so
- * this class lists the pods once, and passes them with the labels that the discovery would set.
+ * this class lists the pods, and passes them with the labels that the discovery would set.
  */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     static final Path FILES = Checkout.file("etcd-operator/deploy/chart/monitoring");
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final ChildProcess process;
     private final String address;
+    private final KubeClient cluster;
+    private final Path folder;
 
-    Prometheus(KubeClient cluster, Path folder) throws IOException {
+    /** @param interval between scrapes, and between evaluations of the rules */
+    public Prometheus(KubeClient cluster, Path folder, Duration interval) throws IOException {
+        this.cluster = cluster;
+        this.folder = folder;
+        discoverPods();
         var config = read("prometheus.yaml");
-        config.add("global", Json.parse("{scrape_interval: '1s', evaluation_interval: '1s'}"));
+        config.add("global", Json.parse("{scrape_interval: '%1$ds', evaluation_interval: '%1$ds'}".formatted(interval.toSeconds())));
         config.add(
                 "rule_files",
                 Json.array(Json.list(config, "rule_files").stream()
                         .map(file -> FILES.resolve(file.getAsString()).toString())
                         .toList()));
         for (var job : Json.objects(config, "scrape_configs")) {
-            job.add("static_configs", new Gson().toJsonTree(discover(cluster, job)));
+            job.add("file_sd_configs", new Gson().toJsonTree(List.of(Map.of("files", List.of(targetsFile(job).toString())))));
             job.remove("kubernetes_sd_configs");
         }
         int port = FreePorts.pick();
@@ -65,6 +70,17 @@ final class Prometheus implements AutoCloseable {
                 .start()
                 .await(() -> Servers.listens("127.0.0.1", port));
         Await.until("Prometheus is ready", () -> get("/-/ready").statusCode() == 200, process::output);
+    }
+
+    /** Makes the pods that exist now the targets. */
+    public void discoverPods() throws IOException {
+        for (var job : Json.objects(read("prometheus.yaml"), "scrape_configs")) {
+            Files.writeString(targetsFile(job), new Gson().toJson(discover(cluster, job)));
+        }
+    }
+
+    private Path targetsFile(JsonObject job) {
+        return folder.resolve(Json.text(job, "job_name") + ".json");
     }
 
     static JsonObject read(String file) throws IOException {
@@ -97,7 +113,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** The labels of the results of a query that are numbers. */
-    List<JsonObject> query(String expression) {
+    public List<JsonObject> query(String expression) {
         return Json.objects(api("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)), "result")
                 .stream()
                 .filter(result ->
@@ -115,7 +131,9 @@ final class Prometheus implements AutoCloseable {
 
     private JsonObject api(String path) {
         var response = get("/api/v1/" + path);
-        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
+        if (response.statusCode() != 200) {
+ throw new AssertionError(path + ": " + response.body());
+}
         return Json.object(Json.parse(response.body()), "data");
     }
 

@@ -28,7 +28,7 @@ import testsupport.Programs;
  * A real Kubernetes cluster of three nodes on this machine, with the images of the operator and etcd on every node, and an audit
  * log. The scripts in {@code tools/cluster} create it: {@code build}, {@code cluster} and {@code image}.
  */
-final class RealCluster implements AutoCloseable {
+public final class RealCluster implements AutoCloseable {
     static final int NODES = 3;
 
     /** The archive of the operator's image, in its module's directory. */
@@ -57,7 +57,7 @@ final class RealCluster implements AutoCloseable {
             """;
 
     /** The address of this machine in the network of the nodes, which pods reach. */
-    static final String MACHINE = "172.30.0.1";
+    public static final String MACHINE = "172.30.0.1";
 
     private final Path scripts;
     private final Path folder;
@@ -81,18 +81,23 @@ final class RealCluster implements AutoCloseable {
      */
     static RealCluster start(Path scripts, Path folder, Path... images) throws IOException {
         var cluster = new RealCluster(scripts, folder);
-        cluster.cluster("load", Stream.of(images).map(Path::toString).toArray(String[]::new));
+        cluster.load(images);
         return cluster;
     }
 
+    /** Loads archives of images on every node. */
+    public void load(Path... images) throws IOException {
+        cluster("load", Stream.of(images).map(Path::toString).toArray(String[]::new));
+    }
+
     /** The directory of the scripts that create the cluster. */
-    static Path scripts() {
+    public static Path scripts() {
         return Path.of(System.getProperty(
                 "operatorlib.cluster.scripts", Checkout.file("tools/cluster").toString()));
     }
 
     /** Starts one with the etcd version of the example manifest, and installs the operator. */
-    static RealCluster withOperator(Path folder) throws IOException {
+    public static RealCluster withOperator(Path folder) throws IOException {
         Path operator = BuildOutput.file("etcd-operator");
         var cluster = start(
                 scripts(),
@@ -116,7 +121,7 @@ final class RealCluster implements AutoCloseable {
     }
 
     /** Creates an archive of the etcd image, from the etcd that the scripts bring. */
-    static Path etcdImage(Path scripts, Path folder, String version) throws IOException {
+    public static Path etcdImage(Path scripts, Path folder, String version) throws IOException {
         Path archive = folder.resolve("etcd-" + version + ".tar");
         String minor = version.substring(0, version.lastIndexOf('.'));
         String programs = script(scripts.resolve("build"), "--where-etcd", minor);
@@ -157,7 +162,7 @@ final class RealCluster implements AutoCloseable {
     }
 
     /** Runs kubectl, which must succeed, and returns its output. */
-    String kubectl(String arguments) {
+    public String kubectl(String arguments) {
         var outcome = run(arguments);
         if (outcome.exitCode() != 0) {
             throw new AssertionError("kubectl " + arguments + ": " + outcome.transcript());
@@ -181,7 +186,7 @@ final class RealCluster implements AutoCloseable {
     }
 
     /** Creates a namespace whose pods are reached at their own addresses. */
-    EtcdAdmin namespace(String name) {
+    public EtcdAdmin namespace(String name) {
         var admin = new EtcdAdmin(api, name);
         admin.open();
         return admin;
@@ -198,11 +203,11 @@ final class RealCluster implements AutoCloseable {
     }
 
     /** Disconnects a running node from the network. */
-    void cut(String node) throws IOException {
+    public void cut(String node) throws IOException {
         cluster("cut", number(node));
     }
 
-    void join(String node) throws IOException {
+    public void join(String node) throws IOException {
         cluster("join", number(node));
     }
 

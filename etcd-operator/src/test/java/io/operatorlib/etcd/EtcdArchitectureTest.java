@@ -16,12 +16,15 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.MembershipActionHandler;
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
@@ -45,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
 import org.junit.jupiter.api.Test;
@@ -204,7 +208,7 @@ final class EtcdArchitectureTest {
                         .anyMatch(call -> call.getTarget().getRawReturnType().isEquivalentTo(Reason.class)
                                 || (call.getTargetOwner().isEquivalentTo(Reason.class)
                                         && !call.getName().equals("code"))))
-                .map(unit -> nameOfFile(unit.getOwner()) + "." + unit.getName());
+                .map(EtcdArchitectureTest::nameOf);
         assertThat(readers)
                 .as("only the planner, for the reason that it has just chosen")
                 .containsOnly("Planner.rest");
@@ -232,11 +236,73 @@ final class EtcdArchitectureTest {
         assertThat(features)
                 .as("methods that read steps, or that could be given the result of another package")
                 .isNotEmpty()
-                .noneMatch(unit -> uses(unit, Contribution.class, "upkeep") || uses(unit, Proposal.class, "steps"))
+                .noneMatch(unit -> uses(unit, Contribution.class, "upkeep")
+                        || uses(unit, Contribution.class, "prerequisite")
+                        || uses(unit, Proposal.class, "steps"))
                 .noneMatch(unit -> unit.getModifiers().contains(JavaModifier.PUBLIC)
                         && unit.getParameterTypes().stream()
                                 .flatMap(type -> type.getAllInvolvedRawTypes().stream())
                                 .anyMatch(among("are results", Contribution.class, Proposal.class, Step.class)));
+    }
+
+    @Test
+    void theReconcilerGivesFeaturesTheViewAlone() {
+        var raw = among("are not the view", Observed.class, MemberInventory.class, BootstrapRecord.class);
+        var callers = findCode(unit -> unit.getCallsFromSelf().stream()
+                        .anyMatch(call -> isClusterFeature(call.getTargetOwner())
+                                && call.getTarget().getRawParameterTypes().stream()
+                                        .anyMatch(raw)))
+                .filter(unit -> unit.getOwner().getPackageName().equals(ROOT + ".internal.reconcile"));
+        assertThat(callers.map(EtcdArchitectureTest::nameOf))
+                .as("only to build the view")
+                .containsOnly("ClusterReconciler.view");
+    }
+
+    @Test
+    void featuresParseTheRecordAndTheInventoryOnlyWhereNoViewExists() {
+        var parsers = findCode(unit -> isClusterFeature(unit.getOwner())
+                && (uses(unit, BootstrapRecord.class, "find") || uses(unit, MemberInventory.class, "of")));
+        assertThat(parsers.map(unit -> nameOfFile(unit.getOwner())))
+                .containsOnly(
+                        // observers, and what they read
+                        "Users",
+                        "Databases",
+                        "DefragmentationRecord",
+                        "ComparisonObserver",
+                        // action handlers
+                        "MaintenanceAction",
+                        "DisarmCorrupt",
+                        "RestoredMember",
+                        // before and after the reconciler
+                        "MissingObjects",
+                        "DeletionProtection");
+    }
+
+    @Test
+    void noFeatureKeepsTheObservationBesideTheView() {
+        var keepers = CLASSES.stream()
+                .filter(EtcdArchitectureTest::isClusterFeature)
+                .filter(type -> type.getFields().stream()
+                        .anyMatch(field -> field.getRawType().isEquivalentTo(Observed.class)));
+        assertThat(keepers.map(EtcdArchitectureTest::nameOfFile))
+                .containsOnly(
+                        "LostLabels", // also runs in the cleanup of a deleted cluster
+                        "RestoringMember", // renders a pod, as MemberPod does
+                        "RestoreReconciler"); // observes an EtcdRestore
+    }
+
+    private static boolean isClusterFeature(JavaClass type) {
+        return Part.of(type)
+                .filter(Set.of(Part.SECURITY, Part.TAKE_BACK, Part.MAINTENANCE, Part.INTEGRITY, Part.RESTORE)::contains)
+                .isPresent();
+    }
+
+    private static Stream<JavaCodeUnit> findCode(Predicate<JavaCodeUnit> test) {
+        return CLASSES.stream().flatMap(type -> type.getCodeUnits().stream()).filter(test);
+    }
+
+    private static String nameOf(JavaCodeUnit unit) {
+        return nameOfFile(unit.getOwner()) + "." + unit.getName();
     }
 
     private static boolean uses(JavaCodeUnit unit, Class<?> owner, String prefix) {

@@ -1,14 +1,12 @@
 package io.operatorlib.etcd.internal.integrity;
 
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Hold;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.CorruptionCheck;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
@@ -28,7 +26,6 @@ import java.util.Optional;
 public final class IntegritySteps {
     private static final String CONDITION = "DataConsistent";
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final CorruptMembers recorded;
     private final boolean enabled;
 
@@ -36,9 +33,8 @@ public final class IntegritySteps {
 
     private IntegritySteps(ClusterView view) {
         this.view = view;
-        this.seen = view.seen();
         this.recorded = view.corrupt();
-        this.enabled = CorruptionCheck.of(seen.spec()).isEnabled();
+        this.enabled = CorruptionCheck.of(view.spec()).isEnabled();
     }
 
     public static Contribution of(ClusterView view) {
@@ -65,7 +61,8 @@ public final class IntegritySteps {
 
     /** The last comparison, if it is of these members. */
     private Optional<Comparison> current(Voters voters) {
-        return seen.externalState(Comparison.class)
+        return view.seen()
+                .externalState(Comparison.class)
                 .known()
                 .filter(last -> last.voters().equals(voters.names()));
     }
@@ -87,7 +84,7 @@ public final class IntegritySteps {
                 comparison.differing(),
                 comparison.verdict() == Verdict.MINORITY_DIFFERS,
                 recorded.repeats() + (repeated ? 1 : 0));
-        return store(found).warningEvent("CorruptionFound", found.describe(seen.spec(), comparison.voters()));
+        return store(found).warningEvent("CorruptionFound", found.describe(view.spec(), comparison.voters()));
     }
 
     private Plan<ClusterStatus> recordAgreement(Voters voters, Comparison comparison) {
@@ -127,7 +124,7 @@ public final class IntegritySteps {
                     CONDITION,
                     false,
                     recorded.majority() ? "MemberCorrupt" : "NoMajority",
-                    recorded.describe(seen.spec(), members));
+                    recorded.describe(view.spec(), members));
         }
         if (!recorded.names().isEmpty()) {
             return Condition.of(
@@ -154,7 +151,8 @@ public final class IntegritySteps {
                                             + " cause, then run etcdctl alarm disarm"
                                     : "The members have not been compared yet"));
         }
-        return seen.externalState(Comparison.class)
+        return view.seen()
+                .externalState(Comparison.class)
                 .known()
                 .map(Comparison::problem)
                 .filter(problem -> !problem.isEmpty())

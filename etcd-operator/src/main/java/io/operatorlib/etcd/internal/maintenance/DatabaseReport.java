@@ -1,17 +1,15 @@
 package io.operatorlib.etcd.internal.maintenance;
 
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,20 +28,18 @@ public final class DatabaseReport {
     public static final String NO_SPACE_REASON = "NoSpace";
     private static final int TOLERANCE_PERCENT = 2;
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final Optional<ClusterStatus.Database> database;
 
-    /** @param record empty before the cluster has started */
-    public DatabaseReport(
-            Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Optional<BootstrapRecord> record) {
-        this.seen = seen;
-        this.database = record.flatMap(started ->
-                seen.externalState(Membership.class).known().map(known -> database(known, inventory, started)));
+    public DatabaseReport(ClusterView view) {
+        this.view = view;
+        this.database = view.findRecord().flatMap(any -> view.findMembership()).map(this::database);
     }
 
     /** Tells whether the status shows a database that is nearly full, so that an alarm is likely. */
-    public static boolean isNearlyFull(Observed<ClusterSpec, ClusterStatus> seen) {
-        return seen.status()
+    public static boolean isNearlyFull(ClusterView view) {
+        return view.seen()
+                .status()
                 .map(ClusterStatus::database)
                 .filter(DatabaseReport::isNearlyFull)
                 .isPresent();
@@ -70,22 +66,22 @@ public final class DatabaseReport {
         return database.orElse(null);
     }
 
-    private ClusterStatus.Database database(Membership membership, MemberInventory inventory, BootstrapRecord record) {
+    private ClusterStatus.Database database(Membership membership) {
         long quota = membership.voters().stream()
-                .map(voter -> inventory.template(Addresses.memberName(seen.meta(), voter.peerUrl()), record))
+                .map(voter -> view.template(Addresses.memberName(view.meta(), voter.peerUrl())))
                 .mapToLong(MemberTemplate::quota)
                 .min()
-                .orElseGet(() -> record.template().quota());
+                .orElseGet(() -> view.record().template().quota());
         var alarms = membership.members().stream()
                 .flatMap(member -> Alarms.of(member).stream())
                 .distinct()
                 .sorted()
                 .map(Alarms.Type::name)
                 .toList();
-        var before = seen.status().map(ClusterStatus::database);
+        var before = view.seen().status().map(ClusterStatus::database);
         Long size = before.map(ClusterStatus.Database::sizeBytes).orElse(null);
         Long inUse = before.map(ClusterStatus.Database::sizeInUseBytes).orElse(null);
-        var members = Databases.of(seen).members();
+        var members = Databases.of(view.seen()).members();
         if (members.isEmpty()) {
             return new ClusterStatus.Database(size, inUse, quota, alarms);
         }
@@ -99,12 +95,12 @@ public final class DatabaseReport {
 
     /** The size of one member's file; null if it is not known. */
     public @Nullable Long sizeOf(String member, long id) {
-        Long before = seen.status().map(ClusterStatus::members).orElse(List.of()).stream()
+        Long before = view.seen().status().map(ClusterStatus::members).orElse(List.of()).stream()
                 .filter(any -> member.equals(any.name()))
                 .findFirst()
                 .map(ClusterStatus.MemberStatus::sizeBytes)
                 .orElse(null);
-        return Databases.of(seen)
+        return Databases.of(view.seen())
                 .of(id)
                 .map(one -> stabilize(one.size(), before, tolerance(one.size())))
                 .orElse(before);
@@ -151,7 +147,7 @@ public final class DatabaseReport {
                         ? "A defragmentation frees space: if none begins, set " + Request.PATH
                                 + "defragmentAt to the present time"
                         : "Delete keys, or raise spec.options.quotaBackendBytes")
-                + compactionAdvice(seen.spec());
+                + compactionAdvice(view.spec());
         return plan.condition(Condition.of(CONDITION, false, "NearlyFull", message))
                 .warningEvent("NearlyFull", message);
     }

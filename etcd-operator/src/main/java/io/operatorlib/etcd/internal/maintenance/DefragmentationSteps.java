@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
@@ -10,7 +9,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Instant;
@@ -33,14 +31,12 @@ import java.util.function.Function;
  */
 final class DefragmentationSteps {
     private final MaintainedCluster cluster;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final DefragmentationRecord record;
     private final ClusterView view;
 
     DefragmentationSteps(MaintainedCluster cluster, DefragmentationRecord record) {
         this.cluster = cluster;
         this.view = cluster.view();
-        this.seen = view.seen();
         this.record = record;
     }
 
@@ -95,21 +91,21 @@ final class DefragmentationSteps {
         }
         String what = "defragmented " + attempt.member() + " from " + Space.text(attempt.size()) + " to "
                 + Space.text(after.size());
-        var plan = store(record.succeeded(attempt, seen.now(), cluster.names(), cluster.hasNoSpace()))
+        var plan = store(record.succeeded(attempt, view.now(), cluster.names(), cluster.hasNoSpace()))
                 .event("Defragmented", what);
         return Contribution.of(plan).with(Report.routine(Reason.DEFRAGMENTING, what));
     }
 
     private Contribution recordFailure(DefragmentationRecord.Attempt attempt, String why) {
         String what = "the defragmentation of " + attempt.member() + " has failed: " + why;
-        return Contribution.of(store(record.failed(what, seen.now(), seen.meta().generation()))
+        return Contribution.of(store(record.failed(what, view.now(), view.meta().generation()))
                 .warningEvent("DefragmentationFailed", what));
     }
 
     /** The failure because of which nothing begins now. */
     Optional<DefragmentationRecord.Failure> pause() {
         return Optional.ofNullable(record.failure())
-                .filter(failure -> failure.generation() == seen.meta().generation() && failure.pausesAt(seen.now()));
+                .filter(failure -> failure.generation() == view.meta().generation() && failure.pausesAt(view.now()));
     }
 
     /** Why none of these members can be defragmented; empty if one can, as soon as the cluster is at rest. */
@@ -141,7 +137,7 @@ final class DefragmentationSteps {
         String what = "defragmenting " + space.name() + ", because " + (request.isEmpty() ? why : "it is requested");
         var successor = cluster.voters().stream()
                 .filter(voter -> space.member().leader() && !voter.leader())
-                .max(Comparator.comparing(voter -> record.finishedAt(voter.name(), seen.now())));
+                .max(Comparator.comparing(voter -> record.finishedAt(voter.name(), view.now())));
         var proposal = record.preparing()
                 ? Proposal.of(priority, Impact.STALL, begin(space, request).event("Defragmenting", what))
                         .withMember(space.name())
@@ -165,7 +161,7 @@ final class DefragmentationSteps {
         var attempt = new DefragmentationRecord.Attempt(
                 space.name(),
                 process(space.name(), view.inventory()),
-                seen.now().plus(space.deadline()).getEpochSecond(),
+                view.now().plus(space.deadline()).getEpochSecond(),
                 space.size(),
                 space.free(),
                 request,

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.MemberState;
@@ -10,7 +9,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.MaintenanceSpec;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
@@ -42,7 +40,6 @@ final class NoSpaceSteps {
     private static final int FAILURES_BEFORE_COMPACTION = 2;
 
     private final MaintainedCluster cluster;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final DefragmentationRecord record;
     private final ClusterView view;
     private final DefragmentationSteps defragmentation;
@@ -50,7 +47,6 @@ final class NoSpaceSteps {
     NoSpaceSteps(MaintainedCluster cluster, DefragmentationRecord record) {
         this.cluster = cluster;
         this.view = cluster.view();
-        this.seen = view.seen();
         this.record = record;
         this.defragmentation = new DefragmentationSteps(cluster, record);
     }
@@ -86,7 +82,7 @@ final class NoSpaceSteps {
 
     Contribution steps() {
         var spaces = cluster.spaces();
-        var databases = Databases.of(seen).members();
+        var databases = Databases.of(view.seen()).members();
         long serving = cluster.voters().stream()
                 .filter(voter -> voter.state() == MemberState.VOTER_SERVING)
                 .count();
@@ -102,11 +98,11 @@ final class NoSpaceSteps {
         if (full.isEmpty()) {
             return reportWork(idle(), "The alarm is cleared once no member is stopping or reports another error");
         }
-        boolean automatic = DefragmentationPolicy.of(seen.spec()).isAutomatic();
+        boolean automatic = DefragmentationPolicy.of(view.spec()).isAutomatic();
         boolean inVain = full.stream()
                 .anyMatch(space -> !space.wouldFit()
                         && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
-        boolean mayCompact = Boolean.TRUE.equals(MaintenanceSpec.of(seen.spec()).compactWhenFull());
+        boolean mayCompact = Boolean.TRUE.equals(MaintenanceSpec.of(view.spec()).compactWhenFull());
         boolean tooLarge = onlyLessDataCouldBeCopied(full) || keepsFailingWithHistory(full);
         if (inVain || (mayCompact && record.compacted() == 0 && tooLarge)) {
             long revision =
@@ -117,7 +113,7 @@ final class NoSpaceSteps {
                             idle(),
                             "To delete all history and keep the present values, set"
                                     + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
-                                    + DatabaseReport.compactionAdvice(seen.spec()));
+                                    + DatabaseReport.compactionAdvice(view.spec()));
         }
         if (!automatic) {
             return reportBlock(
@@ -170,25 +166,25 @@ final class NoSpaceSteps {
 
     private Contribution compact(Space full, long revision) {
         var due = record.compacted() == 0
-                ? seen.now()
+                ? view.now()
                 : cluster.names().stream()
-                        .map(name -> record.finishedAt(name, seen.now()))
+                        .map(name -> record.finishedAt(name, view.now()))
                         .max(Comparator.naturalOrder())
                         .orElseThrow()
                         .plus(BETWEEN_COMPACTIONS);
-        if (revision <= record.compacted() || due.isAfter(seen.now())) {
+        if (revision <= record.compacted() || due.isAfter(view.now())) {
             return reportBlock(
                     idle().with(view.requeueAt(due)),
                     "The history is deleted, and the present values are too large: delete keys, or " + larger(full));
         }
-        var after = record.withCompacted(revision).withShortPause(seen.now());
+        var after = record.withCompacted(revision).withShortPause(view.now());
         var plan = Plan.<ClusterStatus>withoutStatus()
                 .run(new MaintenanceAction.Compact(view.membership().clusterId(), revision))
                 .patch(cluster.view().map(), after.stored())
                 .warningEvent(
                         "HistoryDeleted",
                         "deleted the history before revision " + revision + " to end the alarm NOSPACE"
-                                + DatabaseReport.compactionAdvice(seen.spec()));
+                                + DatabaseReport.compactionAdvice(view.spec()));
         return reportWork(
                 Contribution.of(Proposal.of(Priority.NO_SPACE, Impact.DROP_HISTORY, plan)
                         .withReport(Report.waiting(Reason.MEMBER_COMPLAINS, "compacting"))

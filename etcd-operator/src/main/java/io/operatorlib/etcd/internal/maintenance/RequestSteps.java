@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.maintenance;
 
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -9,7 +8,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
@@ -46,7 +44,6 @@ final class RequestSteps {
     }
 
     private final ClusterView view;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final Optional<MaintainedCluster> cluster;
     private final RequestRecord stored;
     private final DefragmentationRecord defragmentations;
@@ -60,11 +57,10 @@ final class RequestSteps {
     /** @param cluster empty while nothing may be done */
     RequestSteps(ClusterView view, Optional<MaintainedCluster> cluster) {
         this.view = view;
-        this.seen = view.seen();
         this.cluster = cluster;
-        this.stored = RequestRecord.of(seen);
+        this.stored = RequestRecord.of(view.seen());
         this.record = stored;
-        this.defragmentations = DefragmentationRecord.of(seen);
+        this.defragmentations = DefragmentationRecord.of(view.seen());
     }
 
     /** The members that a request still has to defragment. */
@@ -80,8 +76,8 @@ final class RequestSteps {
     Contribution propose() {
         for (Request request : Request.values()) {
             cancelIfRemoved(request);
-            request.problem(seen.spec()).ifPresent(why -> refuse(request, State.Refused, why));
-            request.value(seen.spec()).ifPresent(value -> follow(request, value));
+            request.problem(view.spec()).ifPresent(why -> refuse(request, State.Refused, why));
+            request.value(view.spec()).ifPresent(value -> follow(request, value));
         }
         if (cluster.isPresent()) {
             record = record.withRefused(refused);
@@ -105,7 +101,7 @@ final class RequestSteps {
         var last = stored.last(request).filter(accepted -> !accepted.subjects().isEmpty());
         if (cluster.isPresent()
                 && last.isPresent()
-                && stored.open(request, seen.spec()).isEmpty()) {
+                && stored.open(request, view.spec()).isEmpty()) {
             record = record.with(request, last.get().value(), List.of());
             plan = plan.event("RequestCancelled", name(request, last.get().value()) + " is no longer in the spec");
         }
@@ -114,10 +110,10 @@ final class RequestSteps {
     private void follow(Request request, String value) {
         String name = name(request, value);
         var last = stored.last(request).map(RequestRecord.Accepted::value);
-        var time = request.time(seen.spec());
-        var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), Instant.EPOCH);
-        if (stored.open(request, seen.spec()).isPresent()) {
-            goOn(request, stored.open(request, seen.spec()).orElseThrow());
+        var time = request.time(view.spec());
+        var created = Objects.requireNonNullElse(view.meta().creationTimestamp(), Instant.EPOCH);
+        if (stored.open(request, view.spec()).isPresent()) {
+            goOn(request, stored.open(request, view.spec()).orElseThrow());
         } else if (last.equals(Optional.of(value)) && request != Request.REPLACE) {
             report(State.Completed, name + " has ended");
         } else if (time.filter(at -> !at.isAfter(created)).isPresent()) {
@@ -128,9 +124,9 @@ final class RequestSteps {
                     request,
                     State.Completed,
                     name + " has no effect, because the last request was for " + last.orElseThrow());
-        } else if (time.filter(seen.now()::isBefore).isPresent()) {
+        } else if (time.filter(view.now()::isBefore).isPresent()) {
             plan = plan.and(view.requeueAt(
-                    Collections.min(List.of(time.get(), seen.now().plus(CLOCK_CHECK)))));
+                    Collections.min(List.of(time.get(), view.now().plus(CLOCK_CHECK)))));
             report(State.Scheduled, name + " waits for its time");
         } else if (request == Request.REPLACE && !isMember(value)) {
             withoutMember(value, last);
@@ -191,7 +187,7 @@ final class RequestSteps {
     }
 
     private Optional<String> noSuccessor(MaintainedCluster known) {
-        String to = Request.of(seen.spec()).moveLeaderTo();
+        String to = Request.of(view.spec()).moveLeaderTo();
         if (to != null && !known.names().contains(to)) {
             return Optional.of(" is refused, because moveLeaderTo names no voting member: choose one of "
                     + String.join(", ", known.names()));
@@ -223,7 +219,7 @@ final class RequestSteps {
             case REPLACE, RESTART -> obstacle(view.target());
         };
         if (request == Request.MOVE_LEADER && obstacle.isEmpty() && mayMoveLeader()) {
-            String to = Request.of(seen.spec()).moveLeaderTo();
+            String to = Request.of(view.spec()).moveLeaderTo();
             proposed = Contribution.of(Proposal.of(Priority.REQUEST, Impact.RECONFIGURATION, Plan.withoutStatus())
                     .withSuccessor(known.voters().stream()
                             .filter(voter ->
@@ -239,7 +235,7 @@ final class RequestSteps {
         if (target.state() == RolloutTarget.State.REFUSED) {
             return Optional.of(" waits, because another edit is refused: see the condition SpecAccepted");
         }
-        return target.allowsNewMembers(seen)
+        return target.allowsNewMembers(view.seen())
                 ? Optional.empty()
                 : Optional.of(" may have to wait, because no new member can get a certificate: see the condition"
                         + " SecretsValid");
@@ -247,7 +243,7 @@ final class RequestSteps {
 
     private boolean isDone(Request request, RequestRecord.Accepted accepted, MaintainedCluster known) {
         var subjects = accepted.subjects();
-        String to = Request.of(seen.spec()).moveLeaderTo();
+        String to = Request.of(view.spec()).moveLeaderTo();
         return switch (request) {
             case REPLACE -> !known.names().contains(accepted.value());
             case RESTART ->
@@ -272,7 +268,7 @@ final class RequestSteps {
     }
 
     private void refuse(Request request, State of, String text) {
-        refused.put(request.field(), request.text(seen.spec()).orElseThrow());
+        refused.put(request.field(), request.text(view.spec()).orElseThrow());
         report(of, text);
     }
 

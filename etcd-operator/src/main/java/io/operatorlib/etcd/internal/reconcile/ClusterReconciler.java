@@ -1,14 +1,11 @@
 package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Observed;
-import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.backup.UpgradeSnapshot;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Hold;
-import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -63,13 +60,9 @@ public final class ClusterReconciler {
         }
         var view = view(seen, operatorImage, nodes);
         var state = Lifecycle.of(view, operatorImage);
-        var issuer = state.issuesCertificates() && !(state instanceof Lifecycle.Observing)
-                ? Optional.of(new CertificateIssuer(seen, view.inventory()))
-                : Optional.<CertificateIssuer>empty();
-        var certificates = issuer.map(CertificateIssuer::plan).orElseGet(Plan::withoutStatus);
-        var refusal = holdForCertificates(view, certificates);
+        var certificates = state.issuesCertificates() ? CertificateIssuer.of(view) : Contribution.NONE;
         var contributions = new ArrayList<>(state.ask(view));
-        refusal.map(Contribution.NONE::with).ifPresent(contributions::add);
+        contributions.add(certificates);
         var arbiter = new Arbiter(contributions, view.now());
         if (observesUploaders && arbiter.wouldDelay(Hold.Kind.UPLOAD)) {
             // its deadline runs only from the time at which nothing else is in the way
@@ -80,26 +73,10 @@ public final class ClusterReconciler {
         if (state instanceof Lifecycle.Observing) {
             return disruption.plan();
         }
-        boolean lacksOnlyReserve = refusal.isEmpty() && CertificateIssuer.lacksRoomForReserve(seen.lastOutcome());
+        boolean lacksOnlyReserve =
+                certificates.holds().isEmpty() && CertificateIssuer.lacksRoomForReserve(seen.lastOutcome());
         var summary = new Summary(view, contributions, arbiter, disruption, lacksOnlyReserve);
-        var plan = new StatusReport(view, state, summary).plan();
-        var reserves = issuer.filter(any -> refusal.isEmpty()
-                        && (view.isAtRest() || view.inventory().pods().isEmpty()))
-                .map(CertificateIssuer::planReserves)
-                .orElseGet(Plan::withoutStatus);
-        // no pod is replaced before the Secret that its successor mounts
-        return (refusal.isPresent() ? plan.independently(certificates) : plan.and(certificates))
-                .and(disruption.plan())
-                .independently(reserves);
-    }
-
-    /** While a Secret cannot be created, only changes wait for it: members still get their pods back, and their clients. */
-    private static Optional<Hold> holdForCertificates(ClusterView view, Plan<ClusterStatus> certificates) {
-        boolean fails = view.seen().lastOutcome() instanceof Outcome.Failed failed && failed.creates("Secret");
-        return fails && view.hasFormed() && !certificates.steps().isEmpty()
-                ? Optional.of(
-                        Hold.of(Hold.Kind.UNCHECKED, Report.waiting(Reason.CHANGING, "certificates are being issued")))
-                : Optional.empty();
+        return new StatusReport(view, state, summary).plan().and(disruption.plan());
     }
 
     static ClusterView view(
@@ -110,7 +87,7 @@ public final class ClusterReconciler {
                 UpgradeSnapshot::new,
                 MaintenanceSteps.changes(seen, inventory),
                 Databases.largest(seen),
-                ClientAdmission.voterRole(seen));
+                ClientAdmission::voterRole);
         return new ClusterView(seen, inventory, extensions, nodes);
     }
 }

@@ -1,15 +1,11 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.ExternalState;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.Bootstrap;
@@ -53,7 +49,7 @@ sealed interface Lifecycle {
         if (coreOs.isPresent()) {
             return new Held(coreOs.get(), false);
         }
-        var adoption = TakeBack.of(view.seen(), view.inventory());
+        var adoption = TakeBack.of(view);
         if (adoption.isPresent()) {
             return new Adopting(adoption.get());
         }
@@ -61,7 +57,7 @@ sealed interface Lifecycle {
         if (restore.proposals().stream().anyMatch(proposal -> proposal.impact() == Impact.REPLACE_CLUSTER)) {
             return new Replacing(restore);
         }
-        var problem = SpecCheck.problem(view.seen().meta(), view.spec(), hasMembers(view));
+        var problem = SpecCheck.problem(view.meta(), view.spec(), hasMembers(view));
         if (problem.isPresent()) {
             return new Held(
                     Contribution.blocked(Reason.SPEC_INVALID, problem.get()).and(restore), true);
@@ -127,6 +123,11 @@ sealed interface Lifecycle {
         public List<Contribution> ask(ClusterView view) {
             return List.of(ClaimUpkeep.protect(view));
         }
+
+        @Override
+        public boolean issuesCertificates() {
+            return false;
+        }
     }
 
     /** etcd has never answered. */
@@ -180,7 +181,7 @@ sealed interface Lifecycle {
                 members,
                 Corrections.of(view),
                 IntegritySteps.of(view),
-                Contribution.of(UserSteps.of(view.seen()).plan()),
+                Contribution.of(UserSteps.of(view).plan()),
                 MaintenanceSteps.of(view),
                 ClaimUpkeep.of(view),
                 VolumeExpansion.of(view),
@@ -190,7 +191,7 @@ sealed interface Lifecycle {
     /** The conditions of the features that have nothing to do in a state. */
     private static Contribution describe(ClusterView view) {
         return IntegritySteps.of(view)
-                .with(UserSteps.of(view.seen()).plan())
+                .with(UserSteps.of(view).plan())
                 .and(MaintenanceSteps.postpone(view))
                 .withoutSteps();
     }
@@ -212,18 +213,14 @@ sealed interface Lifecycle {
     private static boolean hasMembers(ClusterView view) {
         return view.findRecord()
                 .map(record -> record.hasFormed()
-                        || record.template()
-                                .differences(MemberTemplate.of(view.seen()))
-                                .isEmpty())
+                        || record.template().differences(view.declared()).isEmpty())
                 .orElse(!view.inventory().names().isEmpty());
     }
 
     private static boolean awaitsPoll(ClusterView view) {
-        if (view.seen().externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown) {
-            return view.hasFormed()
-                    && !view.record().hibernating()
-                    && (unknown.pending() || ClusterTls.werePendingFor(view.seen(), Membership.class));
+        if (view.findMembership().isEmpty()) {
+            return view.isUnobserved() && !view.record().hibernating();
         }
-        return UserSteps.of(view.seen()).state() == UserSteps.State.PENDING || MaintenanceSteps.awaitsPoll(view);
+        return UserSteps.of(view).state() == UserSteps.State.PENDING || MaintenanceSteps.awaitsPoll(view);
     }
 }

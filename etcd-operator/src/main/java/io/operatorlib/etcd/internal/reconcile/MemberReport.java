@@ -31,8 +31,7 @@ final class MemberReport {
         this.view = view;
         view.findMembership()
                 .ifPresent(known -> known.members()
-                        .forEach(member ->
-                                listed.put(Addresses.memberName(view.seen().meta(), member.peerUrl()), member)));
+                        .forEach(member -> listed.put(Addresses.memberName(view.meta(), member.peerUrl()), member)));
         this.names = new TreeSet<>(view.inventory().names());
         names.addAll(listed.isEmpty() && view.hasFormed() ? view.record().formed() : listed.keySet());
         names.forEach(name -> Diagnosis.of(view, name).ifPresent(found -> diagnoses.put(name, found)));

@@ -108,7 +108,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
                         || wrong.isPresent()
                         || !view.describeErrors().isEmpty()
                         || view.target().state() == RolloutTarget.State.WAITING
-                        || DatabaseReport.isNearlyFull(view.seen())
+                        || DatabaseReport.isNearlyFull(view)
                 ? BLOCKED
                 : STEADY;
     }

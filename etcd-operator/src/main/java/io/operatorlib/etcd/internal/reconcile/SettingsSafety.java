@@ -51,7 +51,7 @@ final class SettingsSafety {
     private Condition summarize(long databaseBytes) {
         var risks = Stream.of(
                         checkVersionAndOptions(),
-                        LongRevisions.warning(view.seen(), TYPE),
+                        LongRevisions.warning(view, TYPE),
                         checkStorage(databaseBytes),
                         checkAccess(),
                         checkPods(),
@@ -149,12 +149,12 @@ final class SettingsSafety {
                         "the pods " + unguarded
                                 + " are from an earlier release of the operator, and can start an empty cluster if their"
                                 + " volumes are wiped: request a rolling restart, with kubectl etcd restart "
-                                + view.seen().meta().name()));
+                                + view.meta().name()));
     }
 
     private Optional<Condition> checkQuota() {
         return Refusals.describeLasting(view.seen())
-                .filter(any -> CertificateIssuer.lacksRoomForReserve(view.seen().lastOutcome()))
+                .filter(any -> CertificateIssuer.lacksRoomForReserve(view.lastOutcome()))
                 .map(refusal -> Condition.of(
                         TYPE,
                         false,

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.reconcile;
 import io.operatorlib.Condition;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
@@ -32,7 +31,7 @@ final class SpecAcceptance {
                 .or(() -> ClaimMetadata.problem(view.spec()))
                 .or(() -> DisruptionBudget.problem(view.spec()))
                 .or(() -> MaintenanceSteps.problem(view.spec()))
-                .or(() -> Users.findLockout(view.seen()))
+                .or(() -> Users.findLockout(view))
                 .map(why -> Condition.of(TYPE, false, "EditRefused", why))
                 .orElseGet(() -> Condition.of(TYPE, true, "Accepted", compare(view, state)));
     }
@@ -67,7 +66,7 @@ final class SpecAcceptance {
     }
 
     private static boolean match(ClusterView view) {
-        var declared = MemberTemplate.of(view.seen());
+        var declared = view.declared();
         var members = view.record().formed();
         return (view.size() == 0 ? view.inventory().pods().isEmpty() : members.size() == view.size())
                 && !view.rollout().isUnderWay()

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Member;
@@ -15,7 +14,6 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.placement.Placement;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.steps.ClientService;
 import io.operatorlib.etcd.internal.cluster.steps.UnreachableCluster;
@@ -50,7 +48,6 @@ final class StatusReport {
             Reason.OLD_OPERATOR,
             Reason.OLD_MEMBERS);
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final ClusterView view;
     private final Lifecycle state;
@@ -65,15 +62,14 @@ final class StatusReport {
     StatusReport(ClusterView view, Lifecycle state, Summary summary) {
         this.view = view;
         this.state = state;
-        this.seen = view.seen();
         this.inventory = view.inventory();
         this.members = new MemberReport(view);
 
         this.next = summary.report(members);
         this.ready = summary.isReady();
         this.membership = view.findMembership();
-        this.encryption = new EncryptionReport(seen, inventory);
-        this.database = new DatabaseReport(seen, inventory, view.findRecord());
+        this.encryption = new EncryptionReport(view);
+        this.database = new DatabaseReport(view);
         this.safety = SettingsSafety.of(view, database);
     }
 
@@ -89,7 +85,8 @@ final class StatusReport {
         var safe = safety.map(reported::condition).orElse(reported);
         var snapshot = view.findRecord()
                 .filter(any -> view.hasStarted())
-                .flatMap(record -> new UpgradeSnapshot(seen, inventory, record).condition(Optional.of(view.target())));
+                .flatMap(record ->
+                        new UpgradeSnapshot(view.seen(), inventory, record).condition(Optional.of(view.target())));
         var conditions = encryption
                 .addTo(snapshot.map(safe::condition).orElse(safe))
                 .and(database.plan(AVAILABLE, !view.endpoints().isEmpty()));
@@ -110,7 +107,7 @@ final class StatusReport {
                         .flatMap(known -> known.member(known.leader()))
                         .map(this::name)
                         .orElse(null),
-                view.findRecord().isPresent() ? Addresses.clientService(seen.meta()) : null,
+                view.findRecord().isPresent() ? Addresses.clientService(view.meta()) : null,
                 members.status(database),
                 RolloutReport.of(view, state, next).orElse(null),
                 encryption.expiry(),
@@ -189,13 +186,13 @@ final class StatusReport {
         boolean refusesOperator = view.failedWith(EtcdException.Reason.AUTHENTICATION);
         boolean unexplained = membership.isEmpty()
                 && (next.reason() == Reason.ETCD_UNREACHABLE || next.reason() == Reason.NOT_OBSERVED);
-        if ((view.endpoints().isEmpty() && !unexplained) || ClientService.isMissing(seen)) {
+        if ((view.endpoints().isEmpty() && !unexplained) || ClientService.isMissing(view.seen())) {
             return membership.isPresent() || refusesOperator
                     ? Condition.of(
                             AVAILABLE,
                             false,
                             "NoEndpoints",
-                            "etcd has a quorum, but the Service " + Addresses.clientService(seen.meta())
+                            "etcd has a quorum, but the Service " + Addresses.clientService(view.meta())
                                     + " leads to no member: see the condition Ready")
                     : reportOutage();
         }
@@ -226,7 +223,7 @@ final class StatusReport {
     }
 
     private String why() {
-        return seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
+        return view.seen().externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
                 ? unknown.reason()
                 : "";
     }
@@ -279,7 +276,7 @@ final class StatusReport {
         if (!nodes.isEmpty()) {
             warned = warned.warningEvent(Diagnosis.Cause.NODE_UNREACHABLE.code(), nodes);
         }
-        Integer size = seen.spec().size();
+        Integer size = view.spec().size();
         if (size != null && size > 0 && size % 2 == 0) {
             warned = warned.warningEvent("EvenSize", size + " members tolerate no more failures than " + (size - 1));
         }
@@ -294,7 +291,7 @@ final class StatusReport {
     }
 
     private String name(Membership.Member listed) {
-        return Addresses.memberName(seen.meta(), listed.peerUrl());
+        return Addresses.memberName(view.meta(), listed.peerUrl());
     }
 
     private static int countServing(List<Membership.Member> members) {

@@ -12,7 +12,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
 import io.operatorlib.etcd.internal.cluster.steps.MemberHolds;
 import io.operatorlib.etcd.internal.cluster.steps.Refusals;
@@ -158,9 +157,9 @@ final class Summary {
         if (!view.describeErrors().isEmpty()) {
             return Optional.of(Report.blocked(Reason.MEMBER_COMPLAINS, view.describeErrors()));
         }
-        var insecure = UserSteps.notInForce(view.seen());
+        var insecure = UserSteps.notInForce(view);
         if (insecure.isPresent()) {
-            boolean refused = UserSteps.of(view.seen()).state() == UserSteps.State.REFUSED
+            boolean refused = UserSteps.of(view).state() == UserSteps.State.REFUSED
                     || view.target().state() == RolloutTarget.State.REFUSED;
             return insecure.map(why -> refused
                     ? Report.blocked(hasInvalidSecret() ? Reason.SECRET_INVALID : Reason.SPEC_INVALID, why)
@@ -187,14 +186,14 @@ final class Summary {
 
     /** The library lets no resource be ready while one of its steps fails, and knows no remedy. */
     private Optional<Report> findFullQuota() {
-        return ApiRefusals.isByQuotaOnSecrets(view.seen().lastOutcome())
+        return ApiRefusals.isByQuotaOnSecrets(view.lastOutcome())
                 ? Optional.of(Report.blocked(Reason.OBJECT_REFUSED, "all members serve: raise the quota on Secrets"))
                 : Optional.empty();
     }
 
     private boolean hasInvalidSecret() {
-        return !ClusterTls.of(view.seen()).problems().isEmpty()
-                || ClusterTls.named(view.seen())
+        return !view.tls().problems().isEmpty()
+                || view.namedSecrets()
                         .known()
                         .filter(named -> !named.passwords().problems().isEmpty())
                         .isPresent();

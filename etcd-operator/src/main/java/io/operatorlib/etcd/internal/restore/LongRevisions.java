@@ -1,8 +1,7 @@
 package io.operatorlib.etcd.internal.restore;
 
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
 import java.util.Optional;
 
@@ -11,8 +10,8 @@ public final class LongRevisions {
     private LongRevisions() {}
 
     /** A false condition of this type; empty if no restore is known to have given the cluster long revisions. */
-    public static Optional<Condition> warning(Observed<?, ?> seen, String type) {
-        return BootstrapRecord.find(seen)
+    public static Optional<Condition> warning(ClusterView view, String type) {
+        return view.findMap()
                 .map(Restoration::lastRevision)
                 .filter(Revisions::isLong)
                 .map(any -> Condition.of(

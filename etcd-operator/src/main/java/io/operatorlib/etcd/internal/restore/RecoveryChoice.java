@@ -77,7 +77,7 @@ final class RecoveryChoice implements SourceChoice {
                 .flatMap(target::pod)
                 .map(pod -> pod.madeAt().plus(WAIT_FOR_ALL))
                 .orElseGet(request::expiresAt);
-        if (best.isPresent() && (unread.isEmpty() || !target.seen().now().isBefore(due))) {
+        if (best.isPresent() && (unread.isEmpty() || !target.view().now().isBefore(due))) {
             return begin.apply(
                     pods.source(best.get()),
                     "the volume " + best.get()

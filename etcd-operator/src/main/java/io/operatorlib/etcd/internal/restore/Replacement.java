@@ -1,9 +1,6 @@
 package io.operatorlib.etcd.internal.restore;
 
-import io.operatorlib.ExternalState;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -14,10 +11,10 @@ import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -34,12 +31,12 @@ final class Replacement {
     private static final Duration STALLED = Duration.ofMinutes(2);
 
     private final RestoreTarget target;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final Restoration restoration;
 
     Replacement(RestoreTarget target, Restoration restoration) {
         this.target = target;
-        this.seen = target.seen();
+        this.view = target.view();
         this.restoration = restoration;
     }
 
@@ -54,22 +51,23 @@ final class Replacement {
         if (!plan.steps().isEmpty()) {
             return propose(plan, UNDER_WAY);
         }
-        if (seen.externalState(Membership.class) instanceof ExternalState.Known<Membership> known
-                && known.value().clusterId() != target.record().clusterId()) {
+        if (view.findMembership()
+                .filter(known -> known.clusterId() != view.clusterId())
+                .isPresent()) {
             return propose(plan, "the restored cluster has not been observed yet");
         }
         if (target.isComplete()) {
             var due = target.changedAt().plus(STALLED);
             var removal = SeedRemoval.propose(target);
-            if (removal.isPresent() && seen.now().isBefore(due)) {
+            if (removal.isPresent() && view.now().isBefore(due)) {
                 return Contribution.of(removal.get()).with(target.lookAgainAt(due));
             }
-            return Contribution.of(awaitsNewPod() && seen.now().isBefore(due) ? target.lookAgainAt(due) : finish());
+            return Contribution.of(awaitsNewPod() && view.now().isBefore(due) ? target.lookAgainAt(due) : finish());
         }
         return Contribution.of(target.openRequests()
                 .filter(any ->
-                        !any.uid().equals(restoration.request()) && seen.now().isBefore(any.expiresAt()))
-                .filter(any -> !target.isUnobserved())
+                        !any.uid().equals(restoration.request()) && view.now().isBefore(any.expiresAt()))
+                .filter(any -> !view.isUnobserved())
                 .findFirst()
                 .map(this::giveWayTo)
                 .orElse(plan));
@@ -77,7 +75,7 @@ final class Replacement {
 
     private Plan<ClusterStatus> exchangeMembers() {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        for (var claim : MemberVolume.of(seen)) {
+        for (var claim : view.allClaims()) {
             var meta = RestoreTarget.meta(claim);
             if (restoration.replaced().contains(meta.name())) {
                 plan = plan.patch(claim, Undo.retire(restoration, meta.name()));
@@ -86,14 +84,14 @@ final class Replacement {
                 plan = plan.patch(claim, adopt(Map.of()));
             }
         }
-        for (var pod : seen.owned(PodView.class)) {
+        for (var pod : view.allPods()) {
             if (restoration.replaced().contains(pod.name()) && !pod.terminating()) {
                 plan = Disruption.deletePod(plan, pod);
             }
         }
-        for (var pod : seen.owned(PodView.class)) {
+        for (var pod : view.allPods()) {
             if (pod.name().equals(restoration.seed()) && pod.annotations().containsKey(Annotations.RESTORE)) {
-                plan = plan.patch(pod.named(), adopt(Labels.of(seen.meta(), pod.name())));
+                plan = plan.patch(pod.named(), adopt(Labels.of(view.meta(), pod.name())));
             }
         }
         return plan;
@@ -107,7 +105,7 @@ final class Replacement {
 
     /** Tells whether the first member still has the pod with access to the store, and a rollout can replace it. */
     private boolean awaitsNewPod() {
-        return SpecCheck.settingsProblem(seen.spec()).isEmpty()
+        return SpecCheck.settingsProblem(view.spec()).isEmpty()
                 && target.pod(restoration.seed())
                         .filter(pod -> pod.annotations().containsKey(Annotations.HAS_SOURCE))
                         .flatMap(PodView::template)
@@ -122,7 +120,7 @@ final class Replacement {
                 .anyMatch(name -> inventory.stays(name) || inventory.keptOnVolume(name));
         var due = Collections.min(
                 List.of(target.changedAt().plus(STALLED), next.expiresAt().minus(STALLED)));
-        if (hasData && target.request(restoration).isPresent() && seen.now().isBefore(due)) {
+        if (hasData && target.request(restoration).isPresent() && view.now().isBefore(due)) {
             return target.lookAgainAt(due);
         }
         return end(next.restore())
@@ -152,9 +150,9 @@ final class Replacement {
             boolean old = restoration
                     .request()
                     .equals(RestoreTarget.meta(claim).labels().get(Labels.RETIRED));
-            if (old && !restoration.keepsVolumes(seen.spec())) {
+            if (old && !restoration.keepsVolumes(view.spec())) {
                 plan = successor != null || (until.isPresent() && !MemberVolume.lost(claim))
-                        ? Undo.keep(plan, claim, until.orElse(seen.now().toString()))
+                        ? Undo.keep(plan, claim, until.orElse(view.now().toString()))
                         : plan.delete(claim);
             }
         }

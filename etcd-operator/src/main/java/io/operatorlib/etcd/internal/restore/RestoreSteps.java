@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.restore;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
@@ -11,7 +10,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Hold;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
@@ -39,13 +37,13 @@ import org.jspecify.annotations.Nullable;
 public final class RestoreSteps {
 
     private final RestoreTarget target;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final V1ConfigMap map;
     private final Optional<String> operatorImage;
 
     private RestoreSteps(RestoreTarget target, Optional<String> operatorImage) {
         this.target = target;
-        this.seen = target.seen();
+        this.view = target.view();
         this.map = target.map();
         this.operatorImage = operatorImage;
     }
@@ -63,10 +61,7 @@ public final class RestoreSteps {
             return new Replacement(target, restoration.get()).work();
         }
         var record = target.record();
-        if (target.isUnobserved()
-                || !record.isArmed()
-                || record.wiping()
-                || target.view().awaitsDatabaseSize()) {
+        if (view.isUnobserved() || !record.isArmed() || record.wiping() || view.awaitsDatabaseSize()) {
             return Contribution.NONE;
         }
         if (restoration.isPresent()) {
@@ -112,7 +107,7 @@ public final class RestoreSteps {
         var attempt = target.inventory().pods().values().stream().findFirst().map(RestoreAttempt::new);
         var plan = attempt.map(any -> any.repeat(
                         Plan.<ClusterStatus>withoutStatus(),
-                        seen.now(),
+                        view.now(),
                         before ->
                                 before.patch(map, BootstrapRecord.annotate(BootstrapRecord.WIPING, "etcdutl failed"))))
                 .filter(any -> !any.steps().isEmpty() || any.requeueAfter().isPresent());
@@ -126,7 +121,7 @@ public final class RestoreSteps {
     /** No restore is under way: removes what earlier ones have left, or begins the next. */
     private Plan<ClusterStatus> idle() {
         var request = target.openRequests()
-                .filter(any -> seen.now().isBefore(any.expiresAt()))
+                .filter(any -> view.now().isBefore(any.expiresAt()))
                 .findFirst();
         var choice = request.flatMap(any -> any.spec().isFromBestVolume()
                 ? Optional.<SourceChoice>of(new RecoveryChoice(target, any))
@@ -138,7 +133,7 @@ public final class RestoreSteps {
             return upkeep;
         }
         if (request.isEmpty()) {
-            boolean perhapsInTime = target.openRequests().anyMatch(any -> any.isWithinClockError(seen.now()));
+            boolean perhapsInTime = target.openRequests().anyMatch(any -> any.isWithinClockError(view.now()));
             return Undo.expire(target)
                     .and(perhapsInTime ? upkeep.requeueAfter(RestoreRequest.LOOK_AT_THE_CLOCK) : upkeep);
         }
@@ -148,7 +143,7 @@ public final class RestoreSteps {
             return asked.hold(problem.map(RestoreRequest::ofCluster).orElse(OperatorImage.UNKNOWN));
         }
         return choice.map(any -> any.plan(
-                        source -> new RestoringMember(seen, draft(asked, source, null)),
+                        source -> new RestoringMember(view.seen(), draft(asked, source, null)),
                         (source, origin) -> begin(asked, source, origin)))
                 .orElseGet(() -> begin(asked, asked.source(), null));
     }
@@ -182,23 +177,26 @@ public final class RestoreSteps {
 
     private Restoration draft(RestoreRequest request, RestoreSource source, @Nullable String origin) {
         var taken = new TreeSet<>(target.inventory().names());
-        seen.watched(V1PersistentVolumeClaim.class)
+        view.seen()
+                .watched(V1PersistentVolumeClaim.class)
                 .forEach(claim -> taken.add(RestoreTarget.meta(claim).name()));
         // a member that is added in the same reconcile draws its name from the same nonce
-        taken.addAll(MemberNames.draw(seen.meta().name(), seen.nonce(), 1, taken));
+        taken.addAll(MemberNames.draw(view.meta().name(), view.seen().nonce(), 1, taken));
         return new Restoration(
                 request.uid(),
                 request.restore(),
                 request.restoreUid(),
-                MemberNames.draw(seen.meta().name(), seen.nonce(), 1, taken).get(0),
-                seen.meta().uid() + "-" + request.restoreUid() + "-" + MemberNames.suffix(seen.nonce()),
+                MemberNames.draw(view.meta().name(), view.seen().nonce(), 1, taken)
+                        .get(0),
+                view.meta().uid() + "-" + request.restoreUid() + "-"
+                        + MemberNames.suffix(view.seen().nonce()),
                 target.template().json(),
                 new SeedRestore(
                                 operatorImage.orElseThrow(),
                                 source,
                                 request.spec().member(),
-                                seen.spec().userSecret(),
-                                Revisions.at(seen.now(), Restoration.lastRevision(map)),
+                                view.spec().userSecret(),
+                                Revisions.at(view.now(), Restoration.lastRevision(map)),
                                 Long.toHexString(target.record().clusterId()),
                                 toBeSaved(request.spec()),
                                 request.spec().snapshotOf() == null

@@ -2,9 +2,7 @@ package io.operatorlib.etcd.internal.restore;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
-import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Member;
@@ -16,11 +14,8 @@ import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
-import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
@@ -37,9 +32,6 @@ import java.util.stream.Stream;
 
 /** What restores need to know about the cluster that they replace. */
 record RestoreTarget(ClusterView view) {
-    Observed<ClusterSpec, ClusterStatus> seen() {
-        return view.seen();
-    }
 
     MemberInventory inventory() {
         return view.inventory();
@@ -55,8 +47,8 @@ record RestoreTarget(ClusterView view) {
 
     /** The requests for this cluster, the oldest first. */
     List<RestoreRequest> requests() {
-        return seen().watched(RestoreRequest.class).stream()
-                .filter(request -> request.clusterUid().equals(seen().meta().uid()) && !request.deleting())
+        return view.seen().watched(RestoreRequest.class).stream()
+                .filter(request -> request.clusterUid().equals(view.meta().uid()) && !request.deleting())
                 .sorted(Comparator.comparing(RestoreRequest::declaredAt).thenComparing(RestoreRequest::name))
                 .toList();
     }
@@ -98,16 +90,7 @@ record RestoreTarget(ClusterView view) {
 
     /** A pod of the cluster, which need not be a member. */
     Optional<PodView> pod(String name) {
-        return seen().owned(PodView.class).stream()
-                .filter(any -> any.name().equals(name))
-                .findFirst();
-    }
-
-    /** Tells whether the first answer of etcd is awaited. Until then, members that serve look as if they did not. */
-    boolean isUnobserved() {
-        return seen().externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
-                && record().hasFormed()
-                && (unknown.pending() || ClusterTls.werePendingFor(seen(), Membership.class));
+        return view.allPods().stream().filter(any -> any.name().equals(name)).findFirst();
     }
 
     private Optional<Membership> membership() {
@@ -128,7 +111,7 @@ record RestoreTarget(ClusterView view) {
     /** Tells whether the cluster has its size and admits clients, and each member is ready and serves without an alarm. */
     boolean isComplete() {
         var serving = serving();
-        return Objects.equals(seen().spec().size(), serving.size())
+        return Objects.equals(view.spec().size(), serving.size())
                 && view.voterRole().equals(Labels.VOTER)
                 && inventory().pods().values().stream().allMatch(pod -> !serving.contains(pod.name()) || pod.ready())
                 && membership()
@@ -144,15 +127,15 @@ record RestoreTarget(ClusterView view) {
         return inventory().pods().values().stream()
                 .map(pod -> Objects.requireNonNullElse(pod.health().readyChangedAt(), pod.madeAt()))
                 .max(Comparator.naturalOrder())
-                .orElseGet(() -> seen().lastOutcome() instanceof Outcome.Failed failed ? failed.since() : seen().now());
+                .orElseGet(() -> view.lastOutcome() instanceof Outcome.Failed failed ? failed.since() : view.now());
     }
 
     /** The settings of the restored member: those of the spec, or those of the present members if the spec's are invalid. */
     MemberTemplate template() {
-        if (SpecCheck.settingsProblem(seen().spec()).isEmpty() && !view.isSpecTooSmall()) {
+        if (SpecCheck.settingsProblem(view.spec()).isEmpty() && !view.isSpecTooSmall()) {
             return inventory().names().stream()
                     .map(view::template)
-                    .reduce(MemberTemplate.of(seen()), MemberTemplate::keepQuotaOf);
+                    .reduce(view.declared(), MemberTemplate::keepQuotaOf);
         }
         return Stream.concat(serving().stream().sorted(), inventory().names().stream())
                 .findFirst()
@@ -162,29 +145,28 @@ record RestoreTarget(ClusterView view) {
 
     /** Why no other member could join a restored one; empty if they can. */
     Optional<String> specProblem() {
-        return Objects.equals(seen().spec().size(), 0)
+        return Objects.equals(view.spec().size(), 0)
                 ? Optional.of("the cluster is hibernated: set its spec.size")
-                : SpecCheck.problem(seen().meta(), seen().spec(), record().hasFormed());
+                : SpecCheck.problem(view.meta(), view.spec(), record().hasFormed());
     }
 
     /** Why no restored member can be created; empty if one can. */
     Optional<String> seedProblem() {
-        var tls = ClusterTls.of(seen());
-        if (seen().spec().tls() != null && tls.trust().isEmpty()) {
+        var tls = view.tls();
+        if (view.spec().tls() != null && tls.trust().isEmpty()) {
             return Optional.of(
                     tls.problems().isEmpty() ? "certificates are being issued" : String.join("; ", tls.problems()));
         }
         // invalid settings must not bring back an encryption that the spec no longer has
-        return SpecCheck.settingsProblem(seen().spec())
+        return SpecCheck.settingsProblem(view.spec())
                 .or(() -> Optional.of(view.target().message()).filter(any -> view.isSpecTooSmall()))
-                .filter(any -> !Objects.equals(
-                        template().tls(), MemberTemplate.of(seen()).tls()))
+                .filter(any -> !Objects.equals(template().tls(), view.declared().tls()))
                 .or(() -> RestoreSource.versionProblem(template().version()));
     }
 
     /** The message of the last plan's failure, if it could not write the pod or the claim with this name. */
     Optional<String> writeFailure(String name) {
-        return seen().lastOutcome() instanceof Outcome.Failed failed
+        return view.lastOutcome() instanceof Outcome.Failed failed
                         && failed.refused()
                         && (failed.concerns("Pod", name) || failed.concerns("PersistentVolumeClaim", name))
                 ? Optional.of(failed.message())
@@ -193,11 +175,11 @@ record RestoreTarget(ClusterView view) {
 
     /** The claims of former members that are kept. */
     List<V1PersistentVolumeClaim> retiredClaims() {
-        return seen().watched(V1PersistentVolumeClaim.class).stream()
+        return view.seen().watched(V1PersistentVolumeClaim.class).stream()
                 .filter(claim -> {
                     var meta = meta(claim);
                     return meta.labels().containsKey(Labels.RETIRED)
-                            && seen().meta().uid().equals(meta.labels().get(Labels.CLUSTER_UID))
+                            && view.meta().uid().equals(meta.labels().get(Labels.CLUSTER_UID))
                             && !meta.deleting();
                 })
                 .toList();
@@ -206,11 +188,11 @@ record RestoreTarget(ClusterView view) {
     /** Deletes the pods and claims of restores that are no members and are not needed any more. */
     Plan<ClusterStatus> deleteLeftovers(Collection<String> needed) {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        for (var pod : seen().owned(PodView.class)) {
+        for (var pod : view.allPods()) {
             boolean left = pod.annotations().containsKey(Annotations.RESTORE) && !pod.terminating();
             plan = left && !needed.contains(pod.name()) ? Disruption.deletePod(plan, pod) : plan;
         }
-        for (var claim : MemberVolume.of(seen())) {
+        for (var claim : view.allClaims()) {
             var meta = meta(claim);
             boolean left = meta.annotations().containsKey(Annotations.RESTORE) && !meta.deleting();
             plan = left && !needed.contains(meta.name()) ? plan.delete(claim) : plan;
@@ -221,7 +203,7 @@ record RestoreTarget(ClusterView view) {
     /** No steps, and another reconcile at a time, if that lies ahead. */
     Plan<ClusterStatus> lookAgainAt(Instant time) {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        return time.isAfter(seen().now()) ? plan.requeueAfter(Duration.between(seen().now(), time)) : plan;
+        return time.isAfter(view.now()) ? plan.requeueAfter(Duration.between(view.now(), time)) : plan;
     }
 
     static Meta meta(V1PersistentVolumeClaim claim) {

@@ -1,19 +1,17 @@
 package io.operatorlib.etcd.internal.restore;
 
-import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import java.time.Duration;
@@ -39,12 +37,12 @@ final class SeedSteps {
     private static final Duration CHECK_COUNTS = Duration.ofMinutes(1);
 
     private final RestoreTarget target;
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final Restoration restoration;
 
     SeedSteps(RestoreTarget target, Restoration restoration) {
         this.target = target;
-        this.seen = target.seen();
+        this.view = target.view();
         this.restoration = restoration;
     }
 
@@ -56,7 +54,7 @@ final class SeedSteps {
                     .event("RestoreCancelled", "the EtcdRestore was deleted or changed: the cluster keeps its data"));
         }
         var request = found.get();
-        var pod = target.pod(restoration.seed()).map(seed -> seed.ignoreBriefReadiness(seen.now()));
+        var pod = target.pod(restoration.seed()).map(seed -> seed.ignoreBriefReadiness(view.now()));
         var attempt = pod.map(RestoreAttempt::new);
         boolean nameTaken = target.inventory().names().contains(restoration.seed());
         if (request.refusal().isPresent()
@@ -89,7 +87,7 @@ final class SeedSteps {
                 .orElseGet(request::release)
                 .and(runSeed(pod))
                 .and(target.lookAgainAt(pod.map(seed -> seed.start().steadyAt())
-                        .filter(seen.now()::isBefore)
+                        .filter(view.now()::isBefore)
                         .orElseGet(request::expiresAt))));
     }
 
@@ -101,8 +99,8 @@ final class SeedSteps {
 
     /** Tells whether the cluster's spec has been edited, and there is time to begin again with it. */
     private boolean needsOtherSettings(RestoreRequest request) {
-        return seen.now().plus(TIME_TO_BEGIN).isBefore(request.expiresAt())
-                && SpecCheck.settingsProblem(seen.spec())
+        return view.now().plus(TIME_TO_BEGIN).isBefore(request.expiresAt())
+                && SpecCheck.settingsProblem(view.spec())
                         .or(target::seedProblem)
                         .isEmpty()
                 && !MemberTemplate.parse(restoration.template())
@@ -112,9 +110,9 @@ final class SeedSteps {
 
     private Plan<ClusterStatus> runSeed(Optional<PodView> pod) {
         var plan = target.deleteLeftovers(List.of(restoration.seed()));
-        var member = new RestoringMember(seen, restoration);
+        var member = new RestoringMember(view.seen(), restoration);
         if (member.needsClaim()
-                && MemberVolume.of(seen).stream()
+                && view.allClaims().stream()
                         .noneMatch(claim -> RestoreTarget.meta(claim).name().equals(restoration.seed()))) {
             plan = plan.create(member.claim());
         }
@@ -126,19 +124,19 @@ final class SeedSteps {
             return Disruption.deletePod(plan, pod.get());
         }
         return new RestoreAttempt(pod.get())
-                .repeat(plan, seen.now(), before -> Disruption.deletePod(before, pod.get()));
+                .repeat(plan, view.now(), before -> Disruption.deletePod(before, pod.get()));
     }
 
     /** Why a restore ends without a change of the cluster; empty if it goes on. */
     private Optional<ProgramResult.Failed> refusal(RestoreRequest request, Optional<RestoreAttempt> attempt) {
         var refusal = attempt.flatMap(RestoreAttempt::refusal).or(() -> RecoveryChoice.findRefusal(target, request));
-        if (refusal.isPresent() || seen.now().isBefore(request.expiresAt())) {
+        if (refusal.isPresent() || view.now().isBefore(request.expiresAt())) {
             return refusal;
         }
         var trouble = trouble(attempt);
         boolean works = attempt.isPresent()
                 && trouble.isEmpty()
-                && seen.now().isBefore(request.expiresAt().plus(LONGEST_ATTEMPT));
+                && view.now().isBefore(request.expiresAt().plus(LONGEST_ATTEMPT));
         return works
                 ? Optional.empty()
                 : Optional.of(trouble.map(why -> new ProgramResult.Failed(LATE.reason(), LATE.message() + ": " + why))
@@ -153,26 +151,26 @@ final class SeedSteps {
                 .or(() -> target.specProblem().map(RestoreRequest::ofCluster))
                 .or(() -> attempt.flatMap(any -> memberFailure(any.pod()))
                         .filter(failed ->
-                                failed.since().plus(RestoreRequest.PATIENCE).isBefore(seen.now()))
+                                failed.since().plus(RestoreRequest.PATIENCE).isBefore(view.now()))
                         .map(Outcome.Failed::message));
     }
 
     /** Such a restore stands still before it ends for good, so that it goes on if the clock was only wrong for a while. */
     private boolean restsOnTheClockAlone(ProgramResult.Failed refusal, RestoreRequest request) {
         return refusal.reason().equals(LATE.reason())
-                && !(seen.lastOutcome() instanceof Outcome.Failed failed && failed.refused())
-                && request.isWithinClockError(seen.now());
+                && !(view.lastOutcome() instanceof Outcome.Failed failed && failed.refused())
+                && request.isWithinClockError(view.now());
     }
 
     private RestoredMember check(PodView pod) {
         return new RestoredMember(
-                restoration.next(seen).clusterId(),
+                restoration.next(view.seen()).clusterId(),
                 target.inventory().endpoints(pod).get(0));
     }
 
     /** The failure of the last plan, if the member with the restored data was the cause. */
     private Optional<Outcome.Failed> memberFailure(PodView pod) {
-        return seen.lastOutcome() instanceof Outcome.Failed failed && failed.concerns(check(pod))
+        return view.lastOutcome() instanceof Outcome.Failed failed && failed.concerns(check(pod))
                 ? Optional.of(failed)
                 : Optional.empty();
     }
@@ -180,7 +178,7 @@ final class SeedSteps {
     /** The restored data is served: one write replaces the members of the cluster. */
     private Contribution replace(RestoreRequest request, PodView pod) {
         var checked = request.release().run(check(pod));
-        long now = seen.now().getEpochSecond();
+        long now = view.now().getEpochSecond();
         String passed = pod.annotations().getOrDefault(CHECKED, "");
         if (!passed.matches("[0-9]{1,18}") || Math.abs(now - Long.parseLong(passed)) > CHECK_COUNTS.toSeconds()) {
             // the check may fail for long, as with wrong credentials, and the old members are managed meanwhile
@@ -189,6 +187,6 @@ final class SeedSteps {
         var old = List.copyOf(target.inventory().names());
         var undo = Undo.of(target, restoration, request.spec(), pod).orElse(null);
         return Replacement.propose(
-                checked.patch(target.map(), restoration.replace(seen, pod, old, undo)), Replacement.UNDER_WAY);
+                checked.patch(target.map(), restoration.replace(view.seen(), pod, old, undo)), Replacement.UNDER_WAY);
     }
 }

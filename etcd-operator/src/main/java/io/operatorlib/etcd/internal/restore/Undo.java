@@ -69,7 +69,7 @@ public record Undo(
         if (!spec.isUndoable()) {
             return Optional.empty();
         }
-        var seen = target.seen();
+        var seen = target.view().seen();
         String byName = "set undo: " + restoration.restore() + " in a new EtcdRestore";
         var volumes = target.inventory().names().stream()
                 .filter(target.inventory()::keptOnVolume)
@@ -188,7 +188,7 @@ public record Undo(
 
     /** Deletes the claims of this cluster whose time is over, and waits for the next one. */
     static Plan<ClusterStatus> expire(RestoreTarget target) {
-        var seen = target.seen();
+        var seen = target.view().seen();
         var plan = Plan.<ClusterStatus>withoutStatus();
         var claims = target.retiredClaims();
         if (claims.isEmpty() || MemberVolume.isRetained(seen.spec()) || !target.isComplete()) {

@@ -138,7 +138,7 @@ final class UndoChoice implements SourceChoice {
                     withData.values().stream().mapToLong(Reading::logged).max().orElseThrow()
                             - best.get().getValue().applied();
             boolean proven = withData.size() > volumes.size() / 2 && unapplied <= 0;
-            if (unread.isEmpty() || (proven && !target.seen().now().isBefore(due))) {
+            if (unread.isEmpty() || (proven && !target.view().now().isBefore(due))) {
                 return begin.apply(
                         pods.source(best.get().getKey()), describe(best.get().getKey(), unapplied));
             }

@@ -1,14 +1,13 @@
 package io.operatorlib.etcd.internal.security;
 
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.ExternalState;
-import io.operatorlib.Meta;
-import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.ApiRefusals;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
+import io.operatorlib.etcd.internal.cluster.arbiter.Hold;
+import io.operatorlib.etcd.internal.cluster.arbiter.Report;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
@@ -23,10 +22,10 @@ import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.cluster.secrets.TlsCopies;
 import io.operatorlib.etcd.internal.cluster.secrets.Trusted;
 import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.tls.Certificate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -58,27 +57,44 @@ public final class CertificateIssuer {
     /** How often the operator looks for certificates to renew. */
     private static final Duration CHECK = Duration.ofHours(12);
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final MemberInventory inventory;
     private final List<IssuedSecret> issued;
     private final TrustChange change;
     private final TlsCopies copies;
     private final List<String> renewed = new ArrayList<>();
 
-    public CertificateIssuer(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
-        this.seen = seen;
-        this.inventory = inventory;
-        this.issued = seen.owned(IssuedSecret.class).stream()
+    CertificateIssuer(ClusterView view) {
+        this.view = view;
+        this.inventory = view.inventory();
+        this.issued = view.seen().owned(IssuedSecret.class).stream()
                 .filter(secret -> secret.password().isEmpty()
-                        && !secret.name().equals(SecretNames.spare(seen.meta()))
-                        && !secret.name().equals(SecretNames.copies(seen.meta().name())))
+                        && !secret.name().equals(SecretNames.spare(view.meta()))
+                        && !secret.name().equals(SecretNames.copies(view.meta().name())))
                 .toList();
-        this.change = new TrustChange(seen, inventory);
+        this.change = new TrustChange(view);
         this.copies = change.decide();
     }
 
+    /** No pod is replaced before the Secret that its successor mounts, so the certificates are a prerequisite. */
+    public static Contribution of(ClusterView view) {
+        var issuer = new CertificateIssuer(view);
+        var due = issuer.plan();
+        boolean fails = view.lastOutcome() instanceof Outcome.Failed failed && failed.creates("Secret");
+        if (fails && view.hasFormed() && !due.steps().isEmpty()) {
+            // only changes wait for a refused Secret: members still get their pods back, and their clients
+            return Contribution.requiring(Plan.<ClusterStatus>withoutStatus().independently(due))
+                    .with(Hold.of(
+                            Hold.Kind.UNCHECKED, Report.waiting(Reason.CHANGING, "certificates are being issued")));
+        }
+        var certificates = Contribution.requiring(due);
+        return view.isAtRest() || view.inventory().pods().isEmpty()
+                ? certificates.with(issuer.planReserves())
+                : certificates;
+    }
+
     /** The Secrets that are missing or due. These steps come before those that start pods. */
-    public Plan<ClusterStatus> plan() {
+    Plan<ClusterStatus> plan() {
         var members = members();
         boolean needed = isDeclared() || !members.isEmpty();
         var plan = makeRoom().and(storeCopies(needed ? issue(members) : Plan.withoutStatus()));
@@ -86,7 +102,7 @@ public final class CertificateIssuer {
         if (!renewed.isEmpty()) {
             plan = plan.event("CertificatesIssued", "issued certificates for " + String.join(", ", renewed));
         }
-        var overlap = Duration.ofSeconds(copies.overlapEnds() - seen.now().getEpochSecond());
+        var overlap = Duration.ofSeconds(copies.overlapEnds() - view.now().getEpochSecond());
         if (overlap.toSeconds() > 0) {
             return plan.requeueAfter(overlap);
         }
@@ -97,16 +113,16 @@ public final class CertificateIssuer {
      * Creates the spare CA and the copies of certificates. A cluster works without them, and a quota may have no room for them, so
      * these steps come last, and only while no member is being changed.
      */
-    public Plan<ClusterStatus> planReserves() {
+    Plan<ClusterStatus> planReserves() {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        String name = SecretNames.copies(cluster().name());
+        String name = SecretNames.copies(view.meta().name());
         if (!copies.equals(TlsCopies.NONE) && canCopiesWait()) {
             plan = store(plan, name, name, copies.files());
         }
         var authority = findSigningAuthority();
         return isDeclared()
                         && authority.isPresent()
-                        && find(SecretNames.spare(cluster())).isEmpty()
+                        && find(SecretNames.spare(view.meta())).isEmpty()
                 ? storeSpare(plan, authority.get())
                 : plan;
     }
@@ -120,12 +136,12 @@ public final class CertificateIssuer {
 
     /** Tells whether the Secret of the copies is missing, and pods would see nothing of it. */
     private boolean canCopiesWait() {
-        return find(SecretNames.copies(cluster().name())).isEmpty()
+        return find(SecretNames.copies(view.meta().name())).isEmpty()
                 && copies.mountedFiles().isEmpty();
     }
 
     private Optional<Authority> findSigningAuthority() {
-        return find(SecretNames.authority(cluster()))
+        return find(SecretNames.authority(view.meta()))
                 .filter(secret -> !secret.damaged())
                 .map(Authority::of)
                 .filter(Authority::canSign);
@@ -134,8 +150,8 @@ public final class CertificateIssuer {
     /** The spare gives its place in a quota to a Secret that the cluster needs. */
     private Plan<ClusterStatus> makeRoom() {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        return find(SecretNames.spare(cluster()))
-                .filter(any -> ApiRefusals.isByQuotaOnSecrets(seen.lastOutcome())
+        return find(SecretNames.spare(view.meta()))
+                .filter(any -> ApiRefusals.isByQuotaOnSecrets(view.lastOutcome())
                         && !isPaused()
                         && findSigningAuthority().isPresent())
                 .map(spare -> plan.delete(spare.named()))
@@ -143,12 +159,12 @@ public final class CertificateIssuer {
     }
 
     private boolean isPaused() {
-        return seen.spec().isPaused();
+        return view.spec().isPaused();
     }
 
     /** Comes after the issued certificates: the rollout begins with this write, and needs their names. */
     private Plan<ClusterStatus> storeCopies(Plan<ClusterStatus> before) {
-        String name = SecretNames.copies(cluster().name());
+        String name = SecretNames.copies(view.meta().name());
         if (copies.equals(TlsCopies.NONE)) {
             return find(name)
                     .filter(any -> !isPaused())
@@ -156,13 +172,13 @@ public final class CertificateIssuer {
                     .orElse(before);
         }
         var plan = canCopiesWait() ? before : store(before, name, name, copies.files());
-        return copies.mountedFiles().equals(TlsCopies.of(seen).mountedFiles()) ? plan : refreshMounts(plan);
+        return copies.mountedFiles().equals(TlsCopies.of(view.seen()).mountedFiles()) ? plan : refreshMounts(plan);
     }
 
     /** If this fails, the kubelet updates the files within about a minute. */
     private Plan<ClusterStatus> refreshMounts(Plan<ClusterStatus> before) {
         var plan = before;
-        var annotation = Map.of(Annotations.CERTIFICATES_CHANGED, seen.now().toString());
+        var annotation = Map.of(Annotations.CERTIFICATES_CHANGED, view.now().toString());
         for (var pod : inventory.pods().values()) {
             if (!pod.terminating() && tls(pod).isPresent()) {
                 plan = plan.independently(Plan.<ClusterStatus>withoutStatus()
@@ -174,7 +190,7 @@ public final class CertificateIssuer {
 
     /** Creates or renews the Secrets of the authority, of clients and of these members. */
     private Plan<ClusterStatus> issue(Set<String> members) {
-        var found = find(SecretNames.authority(cluster()));
+        var found = find(SecretNames.authority(view.meta()));
         if (found.filter(IssuedSecret::damaged).isPresent()) {
             return Plan.withoutStatus(); // what it signs would not work; SecretsValid says so
         }
@@ -185,17 +201,17 @@ public final class CertificateIssuer {
                 .map(known -> isPaused()
                         ? known
                         : known.advance(
-                                cluster().name(),
-                                seen.now(),
+                                view.meta().name(),
+                                view.now(),
                                 isTrusted(known) && isKnownToClients(known),
                                 isAdopted(known)))
                 .orElseGet(this::createAuthority);
-        var plan = store(Plan.withoutStatus(), SecretNames.authority(cluster()), "", authority.files());
-        plan = withCertificate(plan, authority, SecretNames.client(cluster().name()), "", List.of());
+        var plan = store(Plan.withoutStatus(), SecretNames.authority(view.meta()), "", authority.files());
+        plan = withCertificate(plan, authority, SecretNames.client(view.meta().name()), "", List.of());
         for (String member : members) {
             plan = withCertificate(plan, authority, member, member, names(member));
         }
-        return authority.canSign() && find(SecretNames.spare(cluster())).isPresent()
+        return authority.canSign() && find(SecretNames.spare(view.meta())).isPresent()
                 ? storeSpare(plan, authority)
                 : plan;
     }
@@ -203,20 +219,20 @@ public final class CertificateIssuer {
     private Plan<ClusterStatus> storeSpare(Plan<ClusterStatus> plan, Authority authority) {
         var files = new TreeMap<String, String>();
         put(files, Files.COMMON, authority.signer());
-        String spare = SecretNames.spare(cluster());
+        String spare = SecretNames.spare(view.meta());
         return store(plan, spare, spare, files);
     }
 
     private Authority createAuthority() {
         String before = trustedBefore();
-        return find(SecretNames.spare(cluster()))
+        return find(SecretNames.spare(view.meta()))
                 .map(IssuedSecret::certificate)
                 .filter(spare -> !members().isEmpty()
                         && before.contains(spare.chain())
-                        && spare.problem(spare.chain(), seen.now()).isEmpty())
-                .map(spare -> Authority.succeed(cluster().name(), seen.now(), before, spare))
+                        && spare.problem(spare.chain(), view.now()).isEmpty())
+                .map(spare -> Authority.succeed(view.meta().name(), view.now(), before, spare))
                 .orElseGet(() -> Authority.create(
-                        cluster().name(), seen.now(), listCertifiedPods().isEmpty() ? "" : before));
+                        view.meta().name(), view.now(), listCertifiedPods().isEmpty() ? "" : before));
     }
 
     private Plan<ClusterStatus> withoutFormer(Plan<ClusterStatus> before, Set<String> members) {
@@ -229,12 +245,8 @@ public final class CertificateIssuer {
         return plan;
     }
 
-    private Meta cluster() {
-        return seen.meta();
-    }
-
     private Optional<IssuedSecret> find(String name) {
-        return IssuedSecret.find(seen, name);
+        return IssuedSecret.find(view.seen(), name);
     }
 
     /** What members trust whose authority was deleted. */
@@ -248,7 +260,7 @@ public final class CertificateIssuer {
 
     /** The pods that mount an issued certificate, also those that restore data beside the members. */
     private List<PodView> listCertifiedPods() {
-        return seen.owned(PodView.class).stream()
+        return view.allPods().stream()
                 .filter(pod -> tls(pod).filter(tls -> tls.secrets() == null).isPresent())
                 .toList();
     }
@@ -269,10 +281,10 @@ public final class CertificateIssuer {
      */
     private boolean isKnownToClients(Authority authority) {
         return !authority.canSign()
-                || find(SecretNames.client(cluster().name()))
+                || find(SecretNames.client(view.meta().name()))
                         .filter(client -> client.authorities().equals(trustedByClients(authority)))
                         .flatMap(client -> client.certificate().start())
-                        .filter(start -> start.plus(Authority.ADOPTION).isBefore(seen.now()))
+                        .filter(start -> start.plus(Authority.ADOPTION).isBefore(view.now()))
                         .isPresent();
     }
 
@@ -287,10 +299,10 @@ public final class CertificateIssuer {
     }
 
     private boolean isAdopted(Authority authority) {
-        Instant latest = seen.now().minus(Authority.ADOPTION);
+        Instant latest = view.now().minus(Authority.ADOPTION);
         return !authority.trusted().equals(authority.signer().chain())
                 && issued.stream()
-                        .filter(secret -> !secret.name().equals(SecretNames.authority(cluster())))
+                        .filter(secret -> !secret.name().equals(SecretNames.authority(view.meta())))
                         .allMatch(secret -> secret.certificate()
                                         .isSignedBy(authority.signer().chain())
                                 && secret.certificate()
@@ -300,7 +312,7 @@ public final class CertificateIssuer {
     }
 
     private boolean isDeclared() {
-        var tls = seen.spec().tls();
+        var tls = view.spec().tls();
         return tls != null && tls.secrets() == null;
     }
 
@@ -308,14 +320,13 @@ public final class CertificateIssuer {
     private Set<String> members() {
         var members = new TreeSet<String>();
         listCertifiedPods().forEach(pod -> members.add(pod.name()));
-        BootstrapRecord.find(seen)
-                .map(BootstrapRecord::read)
+        view.findRecord()
                 .ifPresent(record -> inventory.claims().keySet().stream()
                         .filter(inventory::keptOnVolume)
                         .filter(name -> isDeclared()
                                 || inventory.templateOnVolume(name, record).hasIssuedCertificate())
                         .forEach(members::add));
-        var restore = ExcludedMembers.of(seen);
+        var restore = ExcludedMembers.of(view.seen());
         if (isDeclared() && !restore.seed().isEmpty() && restore.source() == null) {
             members.add(restore.seed());
         }
@@ -325,9 +336,9 @@ public final class CertificateIssuer {
     /** Tells whether a member has neither a pod nor a volume, and is not in the member list. */
     private boolean isGone(String member) {
         return !inventory.names().contains(member)
-                && seen.externalState(Membership.class) instanceof ExternalState.Known<Membership> known
-                && known.value().members().stream()
-                        .noneMatch(listed -> Addresses.memberName(cluster(), listed.peerUrl())
+                && view.findMembership().isPresent()
+                && view.membership().members().stream()
+                        .noneMatch(listed -> Addresses.memberName(view.meta(), listed.peerUrl())
                                 .equals(member));
     }
 
@@ -335,14 +346,14 @@ public final class CertificateIssuer {
     private List<String> names(String member) {
         var names = new LinkedHashSet<>(ownNames(member));
         if (copies.overlaps() || change.hasOverlappingMember()) {
-            names.add(Addresses.host(cluster(), "*"));
+            names.add(Addresses.host(view.meta(), "*"));
         }
         return List.copyOf(names);
     }
 
     /** The names of a member; while a cluster changes to other certificates, those that it has. */
     private List<String> ownNames(String member) {
-        var tls = seen.spec().tls();
+        var tls = view.spec().tls();
         boolean declared = tls != null
                 && !isPaused()
                 && tls.secrets() == null
@@ -350,12 +361,12 @@ public final class CertificateIssuer {
         var present = find(member).map(secret -> secret.certificate().names()).orElse(Set.of());
         if (!declared && !present.isEmpty()) {
             var names = new LinkedHashSet<>(
-                    List.of(Addresses.host(cluster(), member), CertificateNames.service(cluster())));
+                    List.of(Addresses.host(view.meta(), member), CertificateNames.service(view.meta())));
             names.addAll(present);
             return List.copyOf(names);
         }
         var settings = Objects.requireNonNullElse(tls, TlsSpec.of(TlsSpec.Clients.REQUIRED, null));
-        return CertificateNames.of(cluster(), member, settings.domain(), settings.furtherNames());
+        return CertificateNames.of(view.meta(), member, settings.domain(), settings.furtherNames());
     }
 
     /** Stores a certificate, if there is none, or if it is due, from another authority or for other names. */
@@ -376,19 +387,19 @@ public final class CertificateIssuer {
             return plan;
         }
         if (renews && authority.canSign()) {
-            put(files, Files.COMMON, authority.signer().issue(name, names, seen.now(), VALIDITY));
+            put(files, Files.COMMON, authority.signer().issue(name, names, view.now(), VALIDITY));
             renewed.add(name);
         }
         if (ofClients
                 && authority.canSign()
                 && (renews || !isGood(present.map(IssuedSecret::gateway), authority, names))) {
-            put(files, Files.GATEWAY, authority.signer().issue("", names, seen.now(), VALIDITY));
+            put(files, Files.GATEWAY, authority.signer().issue("", names, view.now(), VALIDITY));
         }
         return authority.canSign() || present.isPresent() ? store(plan, name, member, files) : plan;
     }
 
     private boolean isGood(Optional<Certificate> present, Authority authority, List<String> names) {
-        return present.filter(certificate -> !certificate.isDue(seen.now())
+        return present.filter(certificate -> !certificate.isDue(view.now())
                         && certificate.isSignedBy(authority.signer().chain())
                         && certificate.names().equals(Set.copyOf(names)))
                 .isPresent();
@@ -409,8 +420,9 @@ public final class CertificateIssuer {
             var data = new TreeMap<String, byte[]>();
             files.forEach((file, text) -> data.put(file, text.getBytes(StandardCharsets.UTF_8)));
             return plan.create(new V1Secret()
-                    .metadata(seen.ownedMeta(name)
-                            .labels(member.isEmpty() ? Labels.of(cluster()) : Labels.of(cluster(), member)))
+                    .metadata(view.seen()
+                            .ownedMeta(name)
+                            .labels(member.isEmpty() ? Labels.of(view.meta()) : Labels.of(view.meta(), member)))
                     .type(files.containsKey(Files.COMMON.key()) ? "kubernetes.io/tls" : "Opaque")
                     .data(data));
         }

@@ -1,15 +1,13 @@
 package io.operatorlib.etcd.internal.security;
 
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.Optional;
 
 /**
@@ -33,15 +31,15 @@ public final class ClientAdmission {
     private ClientAdmission() {}
 
     /** Tells whether the client Service must not select the members yet. */
-    public static boolean isClosed(Observed<ClusterSpec, ClusterStatus> seen) {
-        return isDeclared(seen)
-                && !hasClients(seen)
-                && !(isOn(seen).orElse(false) && UserSteps.of(seen).isSettled());
+    public static boolean isClosed(ClusterView view) {
+        return isDeclared(view)
+                && !hasClients(view)
+                && !(isOn(view).orElse(false) && UserSteps.of(view).isSettled());
     }
 
     /** The value of {@link Labels#ROLE} for the pods of voting members. */
-    public static String voterRole(Observed<ClusterSpec, ClusterStatus> seen) {
-        return isClosed(seen) ? Labels.CLOSED_VOTER : Labels.VOTER;
+    public static String voterRole(ClusterView view) {
+        return isClosed(view) ? Labels.CLOSED_VOTER : Labels.VOTER;
     }
 
     /**
@@ -49,48 +47,48 @@ public final class ClientAdmission {
      *
      * @param refused whether the spec cannot be carried out, so that the users may never be read
      */
-    static Plan<ClusterStatus> recordClients(Observed<ClusterSpec, ClusterStatus> seen, boolean refused) {
+    static Plan<ClusterStatus> recordClients(ClusterView view, boolean refused) {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        var map = BootstrapRecord.find(seen);
+        var map = view.findMap();
         if (map.isEmpty()) {
             return plan;
         }
-        if (!isDeclared(seen) || isOn(seen).orElse(false)) {
-            return readRecord(seen).isEmpty()
+        if (!isDeclared(view) || isOn(view).orElse(false)) {
+            return readRecord(view).isEmpty()
                     ? plan
                     : plan.patch(map.get(), BootstrapRecord.removeAnnotation(HAS_CLIENTS));
         }
-        boolean off = refused || isOn(seen).isPresent();
-        return off && hasClients(seen) && !readRecord(seen).equals(id(seen))
-                ? plan.patch(map.get(), BootstrapRecord.annotate(HAS_CLIENTS, id(seen)))
+        boolean off = refused || isOn(view).isPresent();
+        return off && hasClients(view) && !readRecord(view).equals(id(view))
+                ? plan.patch(map.get(), BootstrapRecord.annotate(HAS_CLIENTS, id(view)))
                 : plan;
     }
 
-    private static boolean isDeclared(Observed<ClusterSpec, ?> seen) {
-        var auth = seen.spec().authentication();
+    private static boolean isDeclared(ClusterView view) {
+        var auth = view.spec().authentication();
         return auth != null && auth.enabled();
     }
 
-    private static Optional<Boolean> isOn(Observed<ClusterSpec, ?> seen) {
-        return Users.of(seen).known().map(users -> users.state().enabled());
+    private static Optional<Boolean> isOn(ClusterView view) {
+        return Users.of(view.seen()).known().map(users -> users.state().enabled());
     }
 
     /** The pods of a cluster that a restore has replaced do not count, however long they terminate. */
-    private static boolean hasClients(Observed<ClusterSpec, ?> seen) {
-        String id = id(seen);
-        return readRecord(seen).equals(id)
-                || MemberInventory.of(seen).pods().values().stream()
+    private static boolean hasClients(ClusterView view) {
+        String id = id(view);
+        return readRecord(view).equals(id)
+                || view.inventory().pods().values().stream()
                         .anyMatch(pod -> Labels.VOTER.equals(pod.labels().get(Labels.ROLE))
                                 && id.equals(pod.annotations().getOrDefault(Annotations.CLUSTER_ID, id)));
     }
 
-    private static String readRecord(Observed<?, ?> seen) {
-        return BootstrapRecord.find(seen)
+    private static String readRecord(ClusterView view) {
+        return view.findMap()
                 .map(map -> Ownership.meta(map.getMetadata()).annotations().get(HAS_CLIENTS))
                 .orElse("");
     }
 
-    private static String id(Observed<?, ?> seen) {
-        return Long.toHexString(Users.recordedId(seen));
+    private static String id(ClusterView view) {
+        return Long.toHexString(view.clusterId());
     }
 }

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.security;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
@@ -14,9 +13,9 @@ import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets.Effect;
 import io.operatorlib.etcd.internal.cluster.secrets.PeerPort;
 import io.operatorlib.etcd.internal.cluster.secrets.TlsCopies;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,16 +36,16 @@ public final class EncryptionReport {
     /** Certificates that are renewed in time are replaced long before. */
     private static final Duration SOON = Duration.ofDays(14);
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final MemberInventory inventory;
     private final ClusterTls tls;
     private final Optional<Instant> expiry;
 
-    public EncryptionReport(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
-        this.seen = seen;
-        this.inventory = inventory;
-        this.tls = ClusterTls.of(seen);
-        this.expiry = ClusterTls.expiry(seen);
+    public EncryptionReport(ClusterView view) {
+        this.view = view;
+        this.inventory = view.inventory();
+        this.tls = view.tls();
+        this.expiry = ClusterTls.expiry(view.seen());
     }
 
     /** The earliest end of a certificate; null if there is none. */
@@ -59,17 +58,17 @@ public final class EncryptionReport {
     public Plan<ClusterStatus> addTo(Plan<ClusterStatus> before) {
         var encrypted = encrypted().map(before::condition).orElse(before);
         var plan = peersRestricted().map(peers -> addWarning(encrypted, peers)).orElse(encrypted);
-        if (seen.spec().tls() == null && seen.spec().userSecret() == null) {
+        if (view.spec().tls() == null && view.spec().userSecret() == null) {
             return plan;
         }
-        if (ClusterTls.isPending(seen)) {
+        if (ClusterTls.isPending(view.seen())) {
             return plan.condition(Condition.unknown(SECRETS_VALID, "NotRead", ClusterTls.NOT_READ));
         }
-        var unread = ClusterTls.whyUnread(seen);
+        var unread = ClusterTls.whyUnread(view.seen());
         if (unread.isPresent()) {
             return plan.condition(Condition.unknown(SECRETS_VALID, "NotRead", unread.get()));
         }
-        var ofUsers = ClusterTls.named(seen).known().stream().flatMap(named -> named.passwords().problems().stream());
+        var ofUsers = view.namedSecrets().known().stream().flatMap(named -> named.passwords().problems().stream());
         String problems =
                 Stream.concat(tls.problems().stream(), ofUsers).distinct().collect(Collectors.joining("; "));
         if (!problems.isEmpty()) {
@@ -80,7 +79,7 @@ public final class EncryptionReport {
         if (!missing.isEmpty()) {
             return addWarning(plan, Condition.of(SECRETS_VALID, false, "NameMissing", missing));
         }
-        var end = expiry.filter(time -> time.isBefore(seen.now().plus(SOON)));
+        var end = expiry.filter(time -> time.isBefore(view.now().plus(SOON)));
         if (end.isPresent()) {
             String text = describeExpiry(end.get());
             return plan.condition(Condition.of(SECRETS_VALID, true, "CertificateExpires", text))
@@ -100,7 +99,7 @@ public final class EncryptionReport {
     }
 
     private String describeOverlap() {
-        var copies = TlsCopies.of(seen);
+        var copies = TlsCopies.of(view.seen());
         if (!copies.overlaps()) {
             return "";
         }
@@ -111,12 +110,12 @@ public final class EncryptionReport {
     }
 
     /** Which members accept connections that {@code spec.tls} forbids, and why; empty if none does. */
-    static Optional<String> notInForce(Observed<ClusterSpec, ClusterStatus> seen) {
-        var declared = seen.spec().tls();
+    static Optional<String> notInForce(ClusterView view) {
+        var declared = view.spec().tls();
         if (declared == null) {
             return Optional.empty();
         }
-        String open = MemberInventory.of(seen).pods().values().stream()
+        String open = view.inventory().pods().values().stream()
                 .filter(pod -> !pod.terminating())
                 .filter(pod -> !encrypts(pod, declared) || !checksCertificates(pod, declared))
                 .map(PodView::name)
@@ -124,7 +123,7 @@ public final class EncryptionReport {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        var problems = ClusterTls.of(seen).problems();
+        var problems = view.tls().problems();
         return Optional.of("spec.tls is not in force on " + open + ": "
                 + (problems.isEmpty()
                         ? "the pods have earlier settings (see SpecAccepted)"
@@ -132,11 +131,11 @@ public final class EncryptionReport {
     }
 
     /** Tells whether a member still accepts plain text where {@code spec.tls} forbids it. */
-    static boolean awaitsEncryption(Observed<ClusterSpec, ClusterStatus> seen) {
-        var declared = seen.spec().tls();
+    static boolean awaitsEncryption(ClusterView view) {
+        var declared = view.spec().tls();
         // a terminating member may be the one that the operator asks
         return declared != null
-                && MemberInventory.of(seen).pods().values().stream()
+                && view.inventory().pods().values().stream()
                         .filter(pod -> !pod.terminating() || pod.ready())
                         .anyMatch(pod -> !encrypts(pod, declared));
     }
@@ -160,7 +159,7 @@ public final class EncryptionReport {
 
     private String flaws(Effect effect) {
         return String.join(
-                "; ", ClusterTls.named(seen).known().orElse(NamedSecrets.NONE).messages(effect));
+                "; ", view.namedSecrets().known().orElse(NamedSecrets.NONE).messages(effect));
     }
 
     private static Plan<ClusterStatus> addWarning(Plan<ClusterStatus> plan, Condition condition) {
@@ -171,7 +170,7 @@ public final class EncryptionReport {
 
     /** Empty if there are no pods, or if the cluster keeps nobody out of the client port either. */
     private Optional<Condition> peersRestricted() {
-        var spec = seen.spec();
+        var spec = view.spec();
         if (inventory.pods().isEmpty() || (spec.tls() == null && spec.userSecret() == null)) {
             return Optional.empty();
         }
@@ -195,7 +194,7 @@ public final class EncryptionReport {
                     "ClientCertificatesAccepted",
                     "the peer port of " + open + " accepts the certificates of applications" + RISK + repair());
         }
-        if (ClusterTls.isPending(seen)) {
+        if (ClusterTls.isPending(view.seen())) {
             return Optional.of(Condition.unknown(PEERS_RESTRICTED, "NotRead", ClusterTls.NOT_READ));
         }
         String shared = flaws(Effect.PEER_PORT);
@@ -210,17 +209,17 @@ public final class EncryptionReport {
     }
 
     private String repair() {
-        var declared = seen.spec().tls();
+        var declared = view.spec().tls();
         if (declared == null || declared.restrictsPeers()) {
             return "This ends with the change of the members";
         }
         // the settings of a manifest for the CoreOS operator end as soon as there is a spec.tls
-        var settings = declared.equals(TlsSpec.ofLegacy(seen.spec().legacy()))
+        var settings = declared.equals(TlsSpec.ofLegacy(view.spec().legacy()))
                 ? new Gson().toJsonTree(declared).getAsJsonObject()
                 : new JsonObject();
         settings.addProperty("peers", "MembersOnly");
-        return "To change one member after the other: kubectl -n " + seen.meta().namespace() + " patch etcdcluster "
-                + seen.meta().name() + " --type=merge -p '{\"spec\":{\"tls\":" + settings + "}}'";
+        return "To change one member after the other: kubectl -n " + view.meta().namespace() + " patch etcdcluster "
+                + view.meta().name() + " --type=merge -p '{\"spec\":{\"tls\":" + settings + "}}'";
     }
 
     private static String describeExpiry(Instant end) {
@@ -241,7 +240,7 @@ public final class EncryptionReport {
         boolean mutual = inventory.pods().values().stream()
                 .flatMap(pod -> pod.template().map(MemberTemplate::tls).stream())
                 .allMatch(MemberTls::asksForCertificates);
-        if (seen.spec().tls() == null && !any) {
+        if (view.spec().tls() == null && !any) {
             return Optional.empty();
         }
         return Optional.of(

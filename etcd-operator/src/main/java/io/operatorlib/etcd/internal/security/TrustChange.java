@@ -1,10 +1,6 @@
 package io.operatorlib.etcd.internal.security;
 
-import io.operatorlib.Observed;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
-import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
@@ -12,8 +8,7 @@ import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.cluster.secrets.SuppliedCertificates;
 import io.operatorlib.etcd.internal.cluster.secrets.TlsCopies;
 import io.operatorlib.etcd.internal.cluster.secrets.Trusted;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +33,7 @@ final class TrustChange {
     /** Time for the kubelets to deliver the new certificates, and for applications to load theirs. */
     private static final Duration OVERLAP = Duration.ofHours(1);
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final TlsCopies stored;
     private final Optional<NamedSecrets> named;
     private final Map<String, SuppliedCertificates> originals;
@@ -48,17 +43,17 @@ final class TrustChange {
 
     private final Set<String> used = new TreeSet<>();
 
-    TrustChange(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
-        this.seen = seen;
-        this.stored = TlsCopies.of(seen);
-        this.named = seen.externalState(NamedSecrets.class).known().filter(read -> read.isFor(seen.spec()));
+    TrustChange(ClusterView view) {
+        this.view = view;
+        this.stored = TlsCopies.of(view.seen());
+        this.named = view.seen().externalState(NamedSecrets.class).known().filter(read -> read.isFor(view.spec()));
         this.originals = named.map(NamedSecrets::supplied).orElse(Map.of());
-        var onVolumes = BootstrapRecord.find(seen).map(BootstrapRecord::read).stream()
+        var inventory = view.inventory();
+        var onVolumes = view.findRecord().stream()
                 .flatMap(record -> inventory.claims().keySet().stream()
                         .filter(inventory::keptOnVolume)
                         .map(name -> inventory.templateOnVolume(name, record)));
-        this.members = Stream.concat(
-                        seen.owned(PodView.class).stream().flatMap(pod -> pod.template().stream()), onVolumes)
+        this.members = Stream.concat(view.allPods().stream().flatMap(pod -> pod.template().stream()), onVolumes)
                 .flatMap(template -> Optional.ofNullable(template.tls()).stream())
                 .toList();
         members.forEach(member -> used.add(TlsCopies.sourceOf(member.secrets())));
@@ -71,7 +66,7 @@ final class TrustChange {
 
     /** What should be stored now; {@link TlsCopies#NONE} for nothing. */
     TlsCopies decide() {
-        var tls = seen.spec().tls();
+        var tls = view.spec().tls();
         boolean supplied = (tls != null && tls.secrets() != null)
                 || !Set.of(TlsCopies.ISSUED).containsAll(used);
         if (!supplied && (!stored.overlaps() || members.isEmpty())) {
@@ -102,8 +97,8 @@ final class TrustChange {
     }
 
     private Optional<TlsCopies.Goal> findGoal() {
-        var tls = seen.spec().tls();
-        if (tls == null || seen.spec().isPaused()) {
+        var tls = view.spec().tls();
+        if (tls == null || view.spec().isPaused()) {
             return Optional.empty();
         }
         String source = TlsCopies.sourceOf(tls.secrets());
@@ -115,7 +110,9 @@ final class TrustChange {
 
     /** A bundle must not lack the CA of a member, and issued certificates need another name before they meet supplied ones. */
     private boolean canReach(TlsCopies.Goal goal, Map<String, SuppliedCertificates> copies) {
-        if (used.contains(TlsCopies.ISSUED) && !goal.source().equals(TlsCopies.ISSUED) && !ClusterTls.canIssue(seen)) {
+        if (used.contains(TlsCopies.ISSUED)
+                && !goal.source().equals(TlsCopies.ISSUED)
+                && !ClusterTls.canIssue(view.seen())) {
             return false;
         }
         return allHave(goal.trust())
@@ -126,7 +123,7 @@ final class TrustChange {
         var own = trustedBy(goal.source(), Map.of());
         var bundle = used.stream().map(source -> trustedBy(source, copies)).reduce(own, Trusted::add);
         boolean switches = used.stream().anyMatch(source -> !source.equals(goal.source())) && !allHave(goal.trust());
-        long now = seen.now().getEpochSecond();
+        long now = view.now().getEpochSecond();
         long ends = 0;
         if (stored.overlaps() && !members.isEmpty()) {
             if (!switches && bundle.isSameForMembers(own)) {
@@ -154,7 +151,7 @@ final class TrustChange {
         return stored.overlaps() && stored.bundle().isSameForMembers(bundle)
                 ? stored.trust()
                 : TlsCopies.OVERLAP
-                        + ClusterTls.identify(bundle.clients() + bundle.peers() + seen.now())
+                        + ClusterTls.identify(bundle.clients() + bundle.peers() + view.now())
                                 .orElseThrow();
     }
 
@@ -182,14 +179,14 @@ final class TrustChange {
                 .filter(original -> copy == null
                         || original.equals(copy)
                         || !loaded.isKnown()
-                        || original.isAcceptedWith(loaded, seen.now())
-                        || copy.expiry().isBefore(seen.now()))
+                        || original.isAcceptedWith(loaded, view.now())
+                        || copy.expiry().isBefore(view.now()))
                 .or(() -> Optional.ofNullable(copy));
     }
 
     /** By default pods see a usable original, so that its renewal needs no operator. */
     private List<String> chooseMounted(Map<String, SuppliedCertificates> copies) {
-        var tls = seen.spec().tls();
+        var tls = view.spec().tls();
         return copies.entrySet().stream()
                 .filter(copy -> (tls != null && tls.validatesUpdates())
                         || !copy.getValue().equals(originals.get(copy.getKey())))
@@ -211,7 +208,7 @@ final class TrustChange {
     }
 
     private String issuedAuthorities() {
-        return IssuedSecret.find(seen, SecretNames.authority(seen.meta()))
+        return IssuedSecret.find(view.seen(), SecretNames.authority(view.meta()))
                 .filter(authority -> !authority.damaged())
                 .map(IssuedSecret::authorities)
                 .orElse("");

@@ -2,25 +2,21 @@ package io.operatorlib.etcd.internal.security;
 
 import io.operatorlib.Condition;
 import io.operatorlib.ExternalState;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdAuth;
-import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.secrets.Passwords;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The steps and the condition for {@code spec.authentication}, as a function of the observation. They need a quorum and disturb no
+ * The steps and the condition for {@code spec.authentication}, as a function of the view. They need a quorum and disturb no
  * member, so they do not wait for changes of the membership.
  *
  * @param gap why the declared users or authentication are not in force; empty if they are
@@ -48,26 +44,26 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
     }
 
     /** What to do for the users now. */
-    public static UserSteps of(Observed<ClusterSpec, ClusterStatus> seen) {
-        var users = decide(seen);
+    public static UserSteps of(ClusterView view) {
+        var users = decide(view);
 
-        var plan = seen.spec().isPaused()
+        var plan = view.spec().isPaused()
                 ? users.plan
-                : ClientAdmission.recordClients(seen, users.state == State.REFUSED)
+                : ClientAdmission.recordClients(view, users.state == State.REFUSED)
                         .and(users.plan);
         return new UserSteps(users.state, plan, users.gap);
     }
 
     /** Which declared security setting (TLS, users, authentication) is not in force, and why; empty if all are. */
-    public static Optional<String> notInForce(Observed<ClusterSpec, ClusterStatus> seen) {
-        var users = decide(seen)
+    public static Optional<String> notInForce(ClusterView view) {
+        var users = decide(view)
                 .gap
                 .map(why -> "spec.authentication: " + why
-                        + (ClientAdmission.isClosed(seen)
-                                ? ". The Service " + Addresses.clientService(seen.meta())
+                        + (ClientAdmission.isClosed(view)
+                                ? ". The Service " + Addresses.clientService(view.meta())
                                         + " admits no clients meanwhile"
                                 : ""));
-        return Stream.concat(EncryptionReport.notInForce(seen).stream(), users.stream())
+        return Stream.concat(EncryptionReport.notInForce(view).stream(), users.stream())
                 .reduce((one, other) -> one + "; " + other);
     }
 
@@ -76,39 +72,37 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
         return state == State.MATCHING || state == State.WAITING || state == State.REFUSED;
     }
 
-    private static UserSteps decide(Observed<ClusterSpec, ClusterStatus> seen) {
-        var auth = seen.spec().authentication();
+    private static UserSteps decide(ClusterView view) {
+        var auth = view.spec().authentication();
         if (auth == null) {
             return new UserSteps(State.MATCHING, Plan.withoutStatus(), Optional.empty());
         }
-        var problem = UserChanges.problem(seen.spec(), auth).or(() -> tooOld(seen));
+        var problem = UserChanges.problem(view.spec(), auth).or(() -> tooOld(view));
         if (problem.isPresent()) {
             return refuse(Reason.SPEC_INVALID, problem.get(), false);
         }
-        if (seen.externalState(Membership.class)
-                .known()
-                .filter(known -> known.clusterId() == Users.recordedId(seen))
+        if (view.findMembership()
+                .filter(known -> known.clusterId() == view.clusterId())
                 .isEmpty()) {
             return unread(State.UNKNOWN, "etcd does not answer");
         }
-        var secrets = ClusterTls.named(seen);
-        var users = Users.of(seen);
+        var secrets = view.namedSecrets();
+        var users = Users.of(view.seen());
         for (ExternalState<?> polled : List.of(secrets, users)) {
             if (polled instanceof ExternalState.Unknown<?> unknown) {
                 return unread(unknown.pending() ? State.PENDING : State.UNKNOWN, unknown.reason());
             }
         }
         return compare(
-                seen,
+                view,
                 auth,
                 secrets.known().orElseThrow().passwords(),
                 users.known().orElseThrow().state());
     }
 
     /** The seed members' version decides until the cluster version is recorded, which needs an answer from every member. */
-    private static Optional<String> tooOld(Observed<ClusterSpec, ?> seen) {
-        return BootstrapRecord.find(seen)
-                .map(BootstrapRecord::read)
+    private static Optional<String> tooOld(ClusterView view) {
+        return view.findRecord()
                 .filter(record -> record.rollouts()
                         .minor()
                         .map(minor -> minor < OLDEST_MINOR)
@@ -116,20 +110,19 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
                 .map(record -> "spec.authentication needs etcd 3.5 or later: raise spec.version");
     }
 
-    private static UserSteps compare(
-            Observed<ClusterSpec, ClusterStatus> seen, AuthSpec auth, Passwords passwords, EtcdAuth.State found) {
+    private static UserSteps compare(ClusterView view, AuthSpec auth, Passwords passwords, EtcdAuth.State found) {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        var own = OperatorUser.find(seen);
+        var own = OperatorUser.find(view.seen());
         if (own.isEmpty()) {
-            return change(seen, "creating the operator's user", plan.generate(OperatorUser.secret(seen)));
+            return change(view, "creating the operator's user", plan.generate(OperatorUser.secret(view.seen())));
         }
-        var changes = ChangeUsers.first(UserChanges.of(seen.spec(), passwords, own.get(), found));
+        var changes = ChangeUsers.first(UserChanges.of(view.spec(), passwords, own.get(), found));
         if (!changes.isEmpty()) {
             String summary = UserChanges.summary(changes);
             return changes.stream().anyMatch(EtcdAuth.SetPassword.class::isInstance)
-                            && EncryptionReport.awaitsEncryption(seen)
+                            && EncryptionReport.awaitsEncryption(view)
                     ? report(State.WAITING, "waiting for TLS, which protects the passwords, before " + summary, plan)
-                    : change(seen, summary, plan.run(new ChangeUsers(summary)).event("UsersChanged", summary));
+                    : change(view, summary, plan.run(new ChangeUsers(summary)).event("UsersChanged", summary));
         }
         if (!passwords.problems().isEmpty()) {
             // a user that exists keeps its password
@@ -148,8 +141,8 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
         return new UserSteps(State.MATCHING, plan.condition(condition), Optional.empty());
     }
 
-    private static UserSteps change(Observed<ClusterSpec, ?> seen, String what, Plan<ClusterStatus> steps) {
-        return seen.spec().isPaused()
+    private static UserSteps change(ClusterView view, String what, Plan<ClusterStatus> steps) {
+        return view.spec().isPaused()
                 ? report(State.WAITING, "waiting for the end of spec.paused before " + what, Plan.withoutStatus())
                 : report(State.CHANGING, what, steps);
     }

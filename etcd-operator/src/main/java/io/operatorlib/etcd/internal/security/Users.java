@@ -14,6 +14,7 @@ import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +67,8 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
     }
 
     /** Tells that etcd demands a user although the spec names none, with what to do; empty if it does not. */
-    public static Optional<String> findLockout(Observed<ClusterSpec, ?> seen) {
+    public static Optional<String> findLockout(ClusterView view) {
+        var seen = view.seen();
         return wereRemoved(seen)
                         && of(seen).known()
                                 .filter(users -> users.state.enabled())
@@ -90,7 +92,7 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
     }
 
     /** etcd's ID of the cluster; 0 before the bootstrap. */
-    static long recordedId(Observed<?, ?> seen) {
+    private static long recordedId(Observed<?, ?> seen) {
         return BootstrapRecord.find(seen)
                 .map(map -> BootstrapRecord.read(map).clusterId())
                 .orElse(0L);

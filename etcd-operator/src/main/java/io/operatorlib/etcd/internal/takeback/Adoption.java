@@ -2,14 +2,13 @@ package io.operatorlib.etcd.internal.takeback;
 
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,30 +28,26 @@ import java.util.stream.Collectors;
  * @param id etcd's cluster ID; empty before a new cluster, which adopts only Services, Secrets and the like
  * @param formerUids of the EtcdClusters that have run it before
  */
-record Adoption(
-        Observed<ClusterSpec, ClusterStatus> seen,
-        String id,
-        String token,
-        Set<String> formerUids,
-        ExcludedMembers excluded) {
+record Adoption(ClusterView view, String id, String token, Set<String> formerUids, ExcludedMembers excluded) {
     /** On the record: the UIDs from which it was last adopted, separated by spaces. */
     private static final String FORMER_UIDS = EtcdCluster.GROUP + "/former-uids";
 
-    static Adoption ofNewCluster(Observed<ClusterSpec, ClusterStatus> seen) {
-        return new Adoption(seen, "", "", Set.of(), ExcludedMembers.NO_RESTORE);
+    static Adoption ofNewCluster(ClusterView view) {
+        return new Adoption(view, "", "", Set.of(), ExcludedMembers.NO_RESTORE);
     }
 
     /** The rest of an adoption that has begun with the record. */
-    static Adoption ofOwn(Observed<ClusterSpec, ClusterStatus> seen, V1ConfigMap map) {
-        var record = BootstrapRecord.read(map);
+    static Adoption ofOwn(ClusterView view) {
+        var map = view.map();
+        var record = view.record();
         var former = new TreeSet<>(List.of(Part.of(map).annotation(FORMER_UIDS).split(" ", -1)));
         return new Adoption(
-                seen, Long.toHexString(record.clusterId()), record.token(), former, ExcludedMembers.of(map));
+                view, Long.toHexString(record.clusterId()), record.token(), former, ExcludedMembers.of(map));
     }
 
-    static Adoption of(Observed<ClusterSpec, ClusterStatus> seen, EarlierCluster cluster) {
+    static Adoption of(ClusterView view, EarlierCluster cluster) {
         return new Adoption(
-                seen,
+                view,
                 cluster.id(),
                 cluster.token(),
                 cluster.parts().map(Part::clusterUid).collect(Collectors.toCollection(TreeSet::new)),
@@ -65,12 +60,12 @@ record Adoption(
     Plan<ClusterStatus> plan(List<Part> strays) {
         // retired claims before those of members: without a record, only the latter tell the former UIDs
         var parts = strays.stream()
-                .filter(part -> part.isFree(seen) && belongs(part))
+                .filter(part -> part.isFree(view.seen()) && belongs(part))
                 .sorted(Comparator.comparing(Part::type).thenComparing(this::isMember))
                 .toList();
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var part : parts) {
-            plan = part.adopted(plan, seen, part.type() == Part.Type.RECORD ? ofRecord(part, parts) : Map.of());
+            plan = part.adopted(plan, view.seen(), part.type() == Part.Type.RECORD ? ofRecord(part, parts) : Map.of());
         }
         return plan;
     }
@@ -83,7 +78,7 @@ record Adoption(
         }
         boolean related = !part.clusterUid().isEmpty() && formerUids.contains(part.clusterUid());
         if (!part.isOfMember()) {
-            return related || part.lasts(seen);
+            return related || part.lasts(view.seen());
         }
         if (id.isEmpty()) {
             return false;
@@ -94,7 +89,7 @@ record Adoption(
                 || (related && beside)
                 || part.name().equals(excluded.seed())
                 // the client Service selects such a pod, so it has to be deleted if it is no member
-                || part.clusterUid().equals(seen.meta().uid());
+                || part.clusterUid().equals(view.meta().uid());
     }
 
     private boolean isMember(Part part) {
@@ -116,7 +111,7 @@ record Adoption(
             annotations.put(BootstrapRecord.ARMED, new Gson().toJson(pods));
         }
         if (record.rollouts().refusedGeneration().isPresent()) {
-            annotations.put(BootstrapRecord.REFUSED, String.valueOf(seen.meta().generation()));
+            annotations.put(BootstrapRecord.REFUSED, String.valueOf(view.meta().generation()));
         }
         return annotations;
     }

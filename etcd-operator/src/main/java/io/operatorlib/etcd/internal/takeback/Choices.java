@@ -1,9 +1,7 @@
 package io.operatorlib.etcd.internal.takeback;
 
-import io.operatorlib.Observed;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +13,7 @@ import java.util.stream.Collectors;
  * @param retired the volume claims of former members
  * @param expected the cluster ID that the EtcdCluster has brought along; empty if it is new
  */
-record Choices(
-        Observed<ClusterSpec, ClusterStatus> seen,
-        List<EarlierCluster> earlier,
-        List<String> retired,
-        String expected) {
+record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> retired, String expected) {
     /** On an EtcdCluster, by a user: the ID of the etcd cluster to continue. */
     static final String TAKE_BACK = EtcdCluster.GROUP + "/take-back";
 
@@ -38,12 +32,12 @@ record Choices(
     }
 
     private Optional<String> hindrance(EarlierCluster cluster) {
-        var source = seen.spec().restoreFrom();
+        var source = view.spec().restoreFrom();
         boolean otherData = source != null
                 && !Boolean.TRUE.equals(source.optional())
                 && cluster.map().isEmpty()
                 && expected.isEmpty();
-        return cluster.obstacle(seen)
+        return cluster.obstacle(view.seen())
                 .or(cluster::doubt)
                 .or(() -> Optional.of("spec.restoreFrom names other data").filter(any -> otherData));
     }
@@ -65,7 +59,7 @@ record Choices(
         }
         var advice = new StringBuilder("nothing is started: ").append(String.join("; ", found));
         earlier.stream()
-                .filter(cluster -> cluster.obstacle(seen).isEmpty())
+                .filter(cluster -> cluster.obstacle(view.seen()).isEmpty())
                 .forEach(cluster -> advice.append(". To take back ")
                         .append(cluster.id())
                         .append(", run: ")
@@ -78,10 +72,10 @@ record Choices(
         boolean pods = earlier.stream()
                 .anyMatch(cluster -> !cluster.names(Part.Type.POD).isEmpty());
         return advice.append(
-                        seen.spec().restoreFrom() == null ? ". To start empty" : ". To start from spec.restoreFrom")
+                        view.spec().restoreFrom() == null ? ". To start empty" : ". To start from spec.restoreFrom")
                 .append(pods ? ", which deletes the earlier pods and no volume" : ", which deletes no volume")
                 .append(", run: ")
-                .append(annotate(START_ANEW, seen.meta().uid()))
+                .append(annotate(START_ANEW, view.meta().uid()))
                 .toString();
     }
 
@@ -90,14 +84,14 @@ record Choices(
         return earlier.isEmpty()
                 ? retired.stream().findFirst()
                 : earlier.stream()
-                        .filter(cluster -> cluster.obstacle(seen).isPresent())
+                        .filter(cluster -> cluster.obstacle(view.seen()).isPresent())
                         .flatMap(cluster -> cluster.names(Part.Type.CLAIM).stream())
                         .findFirst();
     }
 
     private String kubectl(String verb) {
-        return "kubectl -n " + seen.meta().namespace() + " " + verb + " etcdcluster "
-                + seen.meta().name();
+        return "kubectl -n " + view.meta().namespace() + " " + verb + " etcdcluster "
+                + view.meta().name();
     }
 
     private String annotate(String key, String value) {
@@ -106,13 +100,13 @@ record Choices(
 
     /** The nulls remove another source that the spec may have. */
     private String copy(String claim) {
-        var source = seen.spec().restoreFrom();
+        var source = view.spec().restoreFrom();
         String others = source == null
                 ? ""
                 : ",\"store\":null,\"snapshot\":null,\"cluster\":null,\"optional\":null"
                         + (source.to() == null ? "" : ",\"to\":null");
         return kubectl("patch") + " --type=merge -p '{\"metadata\":{\"annotations\":{\"" + START_ANEW + "\":\""
-                + seen.meta().uid() + "\"}},\"spec\":{\"restoreFrom\":{\"volume\":{\"claimName\":\"" + claim
+                + view.meta().uid() + "\"}},\"spec\":{\"restoreFrom\":{\"volume\":{\"claimName\":\"" + claim
                 + "\"},\"file\":\"data/member/snap/db\"" + others + "}}}'";
     }
 }

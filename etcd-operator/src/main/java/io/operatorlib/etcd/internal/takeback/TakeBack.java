@@ -13,7 +13,6 @@ import io.operatorlib.Selection;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
@@ -22,6 +21,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -54,16 +54,18 @@ public final class TakeBack {
     /** The same where nothing but volumes is expected. */
     private static final Duration LATE_RECORD = Duration.ofSeconds(5);
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
+    private final ClusterView view;
     private final List<Part> strays;
 
     /** The cluster ID that the EtcdCluster has brought along; empty if it is new. */
     private final String expected;
 
-    private TakeBack(Observed<ClusterSpec, ClusterStatus> seen) {
-        this.seen = seen;
-        this.strays = Part.all(seen).stream().filter(part -> !part.isOwn(seen)).toList();
-        this.expected = ClusterNote.findId(seen.meta());
+    private TakeBack(ClusterView view) {
+        this.view = view;
+        this.strays = Part.all(view.seen()).stream()
+                .filter(part -> !part.isOwn(view.seen()))
+                .toList();
+        this.expected = ClusterNote.findId(view.meta());
     }
 
     /** Adds watches for the objects that a cluster would own, which share the caches of the owned ones, and reads missing ones. */
@@ -92,21 +94,21 @@ public final class TakeBack {
     }
 
     /** What has to happen before anything else; empty if the cluster goes its usual way. */
-    public static Optional<Contribution> of(Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
-        var labels = new LostLabels(seen);
+    public static Optional<Contribution> of(ClusterView view) {
+        var labels = new LostLabels(view.seen());
         return labels.plan()
                 .map(plan -> Contribution.waiting(plan, Reason.TAKING_BACK, labels.describe()))
-                .or(() -> seen.spec().isPaused() ? Optional.empty() : new TakeBack(seen).next(inventory));
+                .or(() -> view.spec().isPaused() ? Optional.empty() : new TakeBack(view).next());
     }
 
     private String annotation(String key) {
-        return seen.meta().annotations().getOrDefault(key, "");
+        return view.meta().annotations().getOrDefault(key, "");
     }
 
-    private Optional<Contribution> next(MemberInventory inventory) {
-        var map = BootstrapRecord.find(seen);
-        if (map.isPresent()) {
-            return strays.isEmpty() ? Optional.empty() : adopt(Adoption.ofOwn(seen, map.get()));
+    private Optional<Contribution> next() {
+        var inventory = view.inventory();
+        if (view.findRecord().isPresent()) {
+            return strays.isEmpty() ? Optional.empty() : adopt(Adoption.ofOwn(view));
         }
         var found = EarlierCluster.among(strays);
         var member = Stream.<Object>concat(inventory.claims().values().stream(), inventory.pods().values().stream())
@@ -115,34 +117,34 @@ public final class TakeBack {
         if (member.isPresent()) {
             String id = member.get().annotation(Annotations.CLUSTER_ID);
             return adopt(Adoption.of(
-                    seen, withId(found, id).orElse(new EarlierCluster(id, Optional.empty(), List.of(member.get())))));
+                    view, withId(found, id).orElse(new EarlierCluster(id, Optional.empty(), List.of(member.get())))));
         }
         // after a deletion that orphans, the cache may still show this EtcdCluster: its objects are no earlier ones
         var own = found.stream()
                 .filter(cluster -> cluster.parts()
-                        .anyMatch(part -> part.clusterUid().equals(seen.meta().uid())))
+                        .anyMatch(part -> part.clusterUid().equals(view.meta().uid())))
                 .findFirst();
         if (own.isPresent()) {
-            return adopt(Adoption.of(seen, own.get()));
+            return adopt(Adoption.of(view, own.get()));
         }
         var named = withId(found, annotation(Choices.TAKE_BACK));
         var earlier = found.stream()
                 .filter(cluster -> cluster.id().equals(expected)
                         || named.equals(Optional.of(cluster))
-                        || cluster.parts().anyMatch(part -> part.lasts(seen)))
+                        || cluster.parts().anyMatch(part -> part.lasts(view.seen())))
                 .toList();
         var retired = strays.stream()
-                .filter(part -> part.isRetired() && part.mayHaveData() && part.lasts(seen))
+                .filter(part -> part.isRetired() && part.mayHaveData() && part.lasts(view.seen()))
                 .map(Part::name)
                 .toList();
-        if (annotation(Choices.START_ANEW).equals(seen.meta().uid()) || restoresFrom(earlier, retired)) {
+        if (annotation(Choices.START_ANEW).equals(view.meta().uid()) || restoresFrom(earlier, retired)) {
             return anew();
         }
         if (earlier.isEmpty() && retired.isEmpty() && expected.isEmpty()) {
-            return adopt(Adoption.ofNewCluster(seen));
+            return adopt(Adoption.ofNewCluster(view));
         }
-        var choices = new Choices(seen, earlier, retired, expected);
-        return named.filter(cluster -> cluster.obstacle(seen).isEmpty())
+        var choices = new Choices(view, earlier, retired, expected);
+        return named.filter(cluster -> cluster.obstacle(view.seen()).isEmpty())
                 .flatMap(this::begin)
                 .or(() -> choices.evident()
                         .flatMap(cluster -> awaitMissingParts(cluster).or(() -> begin(cluster))))
@@ -155,7 +157,7 @@ public final class TakeBack {
 
     /** Tells whether a new EtcdCluster names a volume of the only earlier cluster as the source of its data. */
     private boolean restoresFrom(List<EarlierCluster> earlier, List<String> retired) {
-        return Optional.ofNullable(seen.spec().restoreFrom())
+        return Optional.ofNullable(view.spec().restoreFrom())
                 .map(RestoreSource::volume)
                 .map(SnapshotVolume::claimName)
                 .filter(claim -> expected.isEmpty()
@@ -171,25 +173,25 @@ public final class TakeBack {
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var part : strays) {
             boolean inTheWay = part.type() == Part.Type.RECORD
-                    && part.isFree(seen)
+                    && part.isFree(view.seen())
                     && !part.meta().deleting();
             plan = inTheWay ? plan.delete(part.named()) : plan;
         }
-        for (var pod : seen.watched(PodView.class)) {
+        for (var pod : view.seen().watched(PodView.class)) {
             var part = Part.of(pod);
-            plan = strays.contains(part) && part.isFree(seen) ? Disruption.deletePod(plan, pod) : plan;
+            plan = strays.contains(part) && part.isFree(view.seen()) ? Disruption.deletePod(plan, pod) : plan;
         }
         return plan.steps().isEmpty()
-                ? adopt(Adoption.ofNewCluster(seen))
+                ? adopt(Adoption.ofNewCluster(view))
                 : Optional.of(Contribution.waiting(
                         plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"));
     }
 
     private Optional<Contribution> begin(EarlierCluster cluster) {
-        var adoption = Adoption.of(seen, cluster);
+        var adoption = Adoption.of(view, cluster);
         // the cluster needs the name of the record, whose members are not the chosen ones
         var other = strays.stream()
-                .filter(part -> part.type() == Part.Type.RECORD && cluster.map().isEmpty() && part.isFree(seen))
+                .filter(part -> part.type() == Part.Type.RECORD && cluster.map().isEmpty() && part.isFree(view.seen()))
                 .map(part -> Plan.<ClusterStatus>withoutStatus().delete(part.named()))
                 .findFirst()
                 .orElseGet(Plan::withoutStatus);
@@ -212,21 +214,21 @@ public final class TakeBack {
                 new TreeSet<>(cluster.record().map(BootstrapRecord::formed).orElse(List.of()));
         cluster.withData().forEach(missing::remove);
         if (cluster.map().isEmpty()) {
-            missing.add(BootstrapRecord.configMapName(seen.meta().name()));
+            missing.add(BootstrapRecord.configMapName(view.meta().name()));
         }
         if (cluster.template().hasIssuedCertificate()
-                && strays.stream().noneMatch(part -> part.name().equals(SecretNames.authority(seen.meta())))) {
-            missing.add(SecretNames.authority(seen.meta()));
+                && strays.stream().noneMatch(part -> part.name().equals(SecretNames.authority(view.meta())))) {
+            missing.add(SecretNames.authority(view.meta()));
         }
         boolean onlyRetained = cluster.map().isEmpty()
                 && expected.isEmpty()
                 && cluster.withData().size()
-                        >= Objects.requireNonNullElse(seen.spec().size(), 0);
+                        >= Objects.requireNonNullElse(view.spec().size(), 0);
         var patience = onlyRetained ? LATE_RECORD : LATE_OBJECTS;
-        var quiet = Stream.concat(Stream.of(seen.meta()), strays.stream().map(Part::meta))
+        var quiet = Stream.concat(Stream.of(view.meta()), strays.stream().map(Part::meta))
                 .flatMap(meta -> Stream.ofNullable(meta.creationTimestamp()))
                 .max(Comparator.naturalOrder())
-                .map(last -> Duration.between(last, seen.now()))
+                .map(last -> Duration.between(last, view.now()))
                 .orElse(patience);
         if (missing.isEmpty() || quiet.abs().compareTo(patience) >= 0) { // a clock may be wrong in both directions
             return Optional.empty();

@@ -37,6 +37,7 @@ import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.coreos.CoreOsOperator;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.maintenance.Databases;
@@ -217,6 +218,14 @@ public final class ClusterFixture {
                 .now(now)
                 .nonce(42)
                 .build();
+    }
+
+    public ClusterView view() {
+        return view(seen());
+    }
+
+    public static ClusterView view(Observed<ClusterSpec, ClusterStatus> seen) {
+        return ClusterReconciler.view(seen, Optional.empty(), List.of());
     }
 
     public Plan<ClusterStatus> plan() {

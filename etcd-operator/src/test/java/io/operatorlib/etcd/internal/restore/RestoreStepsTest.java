@@ -170,7 +170,7 @@ final class RestoreStepsTest {
     void longRevisionsAreReported() {
         var record = cluster.maps.get(0).getMetadata();
         record.putAnnotationsItem(BootstrapRecord.RESTORED_REVISION, "1562345678051");
-        assertThat(LongRevisions.warning(cluster.seen(), "SettingsSafe")).isEmpty();
+        assertThat(LongRevisions.warning(cluster.view(), "SettingsSafe")).isEmpty();
         record.putAnnotationsItem(BootstrapRecord.RESTORED_REVISION, "1798412345678051");
         assertThat(ClusterReconciler.plan(cluster.seen()).conditions())
                 .anyMatch(

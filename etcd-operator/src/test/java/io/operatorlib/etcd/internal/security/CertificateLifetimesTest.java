@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
@@ -131,9 +130,7 @@ final class CertificateLifetimesTest {
 
         /** Returns false if the operator has crashed before its last write. */
         private boolean reconcile(boolean mayCrash) {
-            var seen = cluster.seen();
-            var steps =
-                    new CertificateIssuer(seen, MemberInventory.of(seen)).plan().steps();
+            var steps = new CertificateIssuer(cluster.view()).plan().steps();
             int written = mayCrash && random.nextInt(3) == 0 ? random.nextInt(steps.size() + 1) : steps.size();
             steps.subList(0, written).forEach(this::write);
             cluster.secrets.clear();

@@ -61,8 +61,7 @@ final class ClusterSecretsTest {
         cluster.named =
                 ExternalState.known(MemberSecrets.read(cluster.seen(), name -> Optional.ofNullable(secrets.get(name))));
         // and has copied them
-        var seen = cluster.seen();
-        var issuer = new CertificateIssuer(seen, MemberInventory.of(seen));
+        var issuer = new CertificateIssuer(cluster.view());
         for (var step : issuer.plan().and(issuer.planReserves()).steps()) {
             if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
                 secret.getMetadata().uid("uid");

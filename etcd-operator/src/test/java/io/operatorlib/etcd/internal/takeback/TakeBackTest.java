@@ -12,15 +12,16 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
 import io.operatorlib.Step;
+import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
+import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.Duration;
 import java.util.Collection;
@@ -85,9 +86,11 @@ class TakeBackTest {
                 .watched(V1ConfigMap.class, left.maps)
                 .watched(V1PersistentVolumeClaim.class, List.copyOf(left.claims.values()))
                 .externalState(NamedSecrets.class, ExternalState.known(NamedSecrets.NONE))
+                .externalState(Membership.class, ExternalState.unknown("no member serves"))
+                .externalState(Databases.class, ExternalState.known(Databases.NONE))
                 .now(ClusterFixture.NOW)
                 .build();
-        return TakeBack.of(seen, MemberInventory.of(seen));
+        return TakeBack.of(ClusterFixture.view(seen));
     }
 
     private List<String> steps() {

@@ -11,11 +11,17 @@ import java.util.stream.Stream;
 /**
  * All that one feature says about a cluster.
  *
+ * @param prerequisite steps before those of all features. If one of these fails, nothing else is done
  * @param upkeep conditions, Events, and steps without an impact. If one of these fails, the proposals are not carried out
  * @param waits what the feature waits for. Unlike a hold, that delays no other feature
  */
 public record Contribution(
-        Plan<ClusterStatus> upkeep, List<Proposal> proposals, List<Hold> holds, List<Report> waits, Budget budget) {
+        Plan<ClusterStatus> prerequisite,
+        Plan<ClusterStatus> upkeep,
+        List<Proposal> proposals,
+        List<Hold> holds,
+        List<Report> waits,
+        Budget budget) {
     public static final Contribution NONE = of(Plan.withoutStatus());
 
     /** The disruption budget that has to be written before these steps. */
@@ -27,7 +33,7 @@ public record Contribution(
     }
 
     public static Contribution of(Plan<ClusterStatus> upkeep) {
-        return new Contribution(upkeep, List.of(), List.of(), List.of(), Budget.UNCHANGED);
+        return new Contribution(Plan.withoutStatus(), upkeep, List.of(), List.of(), List.of(), Budget.UNCHANGED);
     }
 
     public static Contribution of(Proposal proposal) {
@@ -36,6 +42,10 @@ public record Contribution(
 
     public static Contribution of(Report wait) {
         return NONE.with(wait);
+    }
+
+    public static Contribution requiring(Plan<ClusterStatus> prerequisite) {
+        return new Contribution(prerequisite, Plan.withoutStatus(), List.of(), List.of(), List.of(), Budget.UNCHANGED);
     }
 
     public static Contribution waiting(Plan<ClusterStatus> upkeep, Reason reason, String message) {
@@ -51,23 +61,24 @@ public record Contribution(
     }
 
     public Contribution with(Proposal proposal) {
-        return new Contribution(upkeep, join(proposals, List.of(proposal)), holds, waits, budget);
+        return new Contribution(prerequisite, upkeep, join(proposals, List.of(proposal)), holds, waits, budget);
     }
 
     public Contribution with(Hold hold) {
-        return new Contribution(upkeep, proposals, join(holds, List.of(hold)), waits, budget);
+        return new Contribution(prerequisite, upkeep, proposals, join(holds, List.of(hold)), waits, budget);
     }
 
     public Contribution with(Report wait) {
-        return new Contribution(upkeep, proposals, holds, join(waits, List.of(wait)), budget);
+        return new Contribution(prerequisite, upkeep, proposals, holds, join(waits, List.of(wait)), budget);
     }
 
     public Contribution with(Budget other) {
-        return new Contribution(upkeep, proposals, holds, waits, other);
+        return new Contribution(prerequisite, upkeep, proposals, holds, waits, other);
     }
 
     public Contribution and(Contribution other) {
         return new Contribution(
+                prerequisite.and(other.prerequisite),
                 upkeep.and(other.upkeep),
                 join(proposals, other.proposals),
                 join(holds, other.holds),
@@ -78,6 +89,7 @@ public record Contribution(
     /** The same, in other words. */
     public Contribution mapReports(UnaryOperator<Report> change) {
         return new Contribution(
+                prerequisite,
                 upkeep,
                 proposals.stream()
                         .map(one -> one.withReport(one.report().map(change)))

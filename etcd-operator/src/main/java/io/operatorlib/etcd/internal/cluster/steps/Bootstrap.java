@@ -69,7 +69,7 @@ public final class Bootstrap {
             return Optional.empty();
         }
         var corrections = new Corrections(view);
-        var declared = MemberTemplate.of(view.seen());
+        var declared = view.declared();
         return view.inventory().pods().values().stream()
                 .filter(corrections::isStuck)
                 .map(PodView::name)

@@ -102,7 +102,7 @@ public final class Corrections {
         var next = patches.renderPod(wanted.get());
         var change = empty.dryRun(next).and(patches.store(wanted.get(), /* proven= */ false));
         boolean takesSpec = isUnproven(member) || view.record().hibernating();
-        if (view.seen().lastOutcome() instanceof Outcome.Failed failed
+        if (view.lastOutcome() instanceof Outcome.Failed failed
                 && failed.refused()
                 && (takesSpec || failed.concerns("Pod", member) || !isSpecStuck())) {
             // either pod may be the refused one
@@ -205,10 +205,7 @@ public final class Corrections {
         }
         var has = view.template(member);
         var present = serving.isEmpty() ? has : view.template(serving.get(0));
-        var declared = MemberTemplate.of(view.seen())
-                .storedIn(has.storage())
-                .with(has.tls())
-                .keepQuotaOf(present);
+        var declared = view.declared().storedIn(has.storage()).with(has.tls()).keepQuotaOf(present);
         return present.release()
                 .map(release -> declared.image() == null ? declared.with(release) : declared.withImageOf(present))
                 .filter(wanted -> !has.differingFields(wanted).isEmpty());

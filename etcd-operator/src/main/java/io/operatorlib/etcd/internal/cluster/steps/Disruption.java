@@ -36,6 +36,9 @@ public final class Disruption {
     public Plan<ClusterStatus> plan() {
         var plan = view.requeueAt(arbiter.nextDeadline());
         for (var contribution : contributions) {
+            plan = plan.and(contribution.prerequisite());
+        }
+        for (var contribution : contributions) {
             var part = writeBudget(contribution.budget()).and(contribution.upkeep());
             for (var proposal : contribution.proposals()) {
                 var cause = arbiter.findCause(proposal);

@@ -94,7 +94,7 @@ final class MemberPatches {
 
     /** A merge patch to the labels and annotations of the template, and to further annotations. */
     private Map<String, Object> metadata(MemberTemplate template, Map<String, ?> further) {
-        var cluster = view.seen().meta();
+        var cluster = view.meta();
         var had = view.pod(member).template().orElse(template).podSettings();
         var wants = template.podSettings();
         var labels =

@@ -52,7 +52,7 @@ public final class MembershipSteps {
                     membership.clusterId(),
                     membership.ids(),
                     name,
-                    view.template(name).peerUrl(view.seen().meta(), name));
+                    view.template(name).peerUrl(view.meta(), name));
             return change(
                     Impact.JOIN,
                     Bootstrap.openGate(withVolume(EMPTY, name).run(act), view.pod(name))

@@ -31,7 +31,7 @@ public final class Refusals {
 
     /** The refusal of the pod or of the labels that the spec would give to a member; empty if there was none. */
     public static Optional<String> ofEdit(ClusterView view) {
-        boolean ofPod = view.seen().lastOutcome() instanceof Outcome.Failed failed
+        boolean ofPod = view.lastOutcome() instanceof Outcome.Failed failed
                 && failed.cause() == Outcome.Cause.INVALID
                 && view.inventory().pods().keySet().stream().anyMatch(pod -> failed.concerns("Pod", pod));
         return ofPod || isOfDryRun(view.seen()) ? describeLasting(view.seen()) : Optional.empty();

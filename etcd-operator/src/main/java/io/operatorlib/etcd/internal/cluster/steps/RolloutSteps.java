@@ -149,13 +149,13 @@ final class RolloutSteps {
                 .filter(any -> Addresses.isEncrypted(any.peerUrl()) != encrypted)
                 .findFirst()
                 .orElseThrow();
-        String name = Addresses.memberName(view.seen().meta(), member.peerUrl());
+        String name = Addresses.memberName(view.meta(), member.peerUrl());
         var act = new EtcdAct.ChangePeerUrl(
                 membership.clusterId(),
                 membership.ids(),
                 member.id(),
                 name,
-                Addresses.peerUrl(view.seen().meta(), name, encrypted));
+                Addresses.peerUrl(view.meta(), name, encrypted));
         return reconfigure(
                 EMPTY.run(act),
                 Reason.ROLLING_OUT,

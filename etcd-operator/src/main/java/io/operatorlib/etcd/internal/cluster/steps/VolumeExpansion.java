@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.cluster.steps;
 
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
-import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Storage;
@@ -18,7 +17,6 @@ import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.List;
@@ -44,13 +42,11 @@ public final class VolumeExpansion {
 
     private final ClusterView view;
 
-    private final Observed<ClusterSpec, ClusterStatus> seen;
     private final MemberInventory inventory;
     private final BootstrapRecord record;
 
     public VolumeExpansion(ClusterView view) {
         this.view = view;
-        this.seen = view.seen();
         this.inventory = view.inventory();
         this.record = view.record();
     }
@@ -72,7 +68,7 @@ public final class VolumeExpansion {
 
     private Contribution propose() {
         var empty = Plan.<ClusterStatus>withoutStatus();
-        var edits = new RefusedEdits(seen, record);
+        var edits = new RefusedEdits(view.seen(), record);
         boolean refused = !edits.findUnconfirmed().isEmpty() || view.target().state() == RolloutTarget.State.REFUSED;
         var declared = inventory.declaredVolumes();
         var all = declared == null ? Contribution.NONE : Contribution.of(empty.condition(condition(declared, refused)));
@@ -109,7 +105,7 @@ public final class VolumeExpansion {
                 && inventory.keptOnVolume(pod.name())
                 && inventory
                         .remountAt(pod)
-                        .filter(time -> !seen.now().isBefore(time))
+                        .filter(time -> !view.now().isBefore(time))
                         .isPresent();
     }
 
@@ -130,7 +126,7 @@ public final class VolumeExpansion {
         var claim = claim(member);
         String template = inventory
                 .templateOnVolume(member, record)
-                .storedIn(seen.spec().storage())
+                .storedIn(view.spec().storage())
                 .json();
         var patch = new TreeMap<String, Object>(BootstrapRecord.annotate(Annotations.TEMPLATE, template));
         if (StorageSizes.isLess(MemberVolume.request(claim), declared.size())) {
@@ -141,7 +137,7 @@ public final class VolumeExpansion {
 
     /** Why the API server refuses to expand a claim, and what to do; empty if it does not. */
     public Optional<String> refusal() {
-        if (!(seen.lastOutcome() instanceof Outcome.Failed failed) || !failed.refused()) {
+        if (!(view.lastOutcome() instanceof Outcome.Failed failed) || !failed.refused()) {
             return Optional.empty();
         }
         return tooSmall().stream()

@@ -1,7 +1,11 @@
 package io.operatorlib.etcd.internal.cluster.view;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Member;
@@ -15,11 +19,14 @@ import io.operatorlib.etcd.internal.cluster.membership.LostMembers;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.time.Duration;
@@ -50,6 +57,8 @@ public final class ClusterView {
 
     /** Computed at its first use, because many reconciles only wait for a poll. */
     private @Nullable Compared compared;
+
+    private @Nullable String voterRole;
 
     private record Compared(
             MemberTemplates templates,
@@ -115,8 +124,17 @@ public final class ClusterView {
                 && !now().isBefore(Objects.requireNonNull(pod(member.name()).endsAt()));
     }
 
+    /** For what the view does not parse: a feature's own objects and polls, and the helpers that observers share. */
     public Observed<ClusterSpec, ClusterStatus> seen() {
         return seen;
+    }
+
+    public Meta meta() {
+        return seen.meta();
+    }
+
+    public Outcome lastOutcome() {
+        return seen.lastOutcome();
     }
 
     public ClusterSpec spec() {
@@ -129,6 +147,30 @@ public final class ClusterView {
 
     public MemberInventory inventory() {
         return inventory;
+    }
+
+    /** The pods of the inventory, and those that a restore has created or replaced. */
+    public List<PodView> allPods() {
+        return seen.owned(PodView.class);
+    }
+
+    /** The same for volume claims, without the retired ones. */
+    public List<V1PersistentVolumeClaim> allClaims() {
+        return MemberVolume.of(seen);
+    }
+
+    public ClusterTls tls() {
+        return ClusterTls.of(seen);
+    }
+
+    /** The Secrets that the spec names. */
+    public ExternalState<NamedSecrets> namedSecrets() {
+        return ClusterTls.named(seen);
+    }
+
+    /** The settings that the spec declares. The {@link #target} may be a step towards them. */
+    public MemberTemplate declared() {
+        return MemberTemplate.of(seen);
     }
 
     public List<NodeView> nodes() {
@@ -144,7 +186,10 @@ public final class ClusterView {
     }
 
     public String voterRole() {
-        return extensions.voterRole();
+        if (voterRole == null) {
+            voterRole = extensions.voterRole().apply(this);
+        }
+        return voterRole;
     }
 
     public CorruptMembers corrupt() {
@@ -160,6 +205,10 @@ public final class ClusterView {
         return record.orElseThrow();
     }
 
+    public Optional<V1ConfigMap> findMap() {
+        return map;
+    }
+
     /** The ConfigMap of the record. */
     public V1ConfigMap map() {
         return map.orElseThrow();
@@ -168,6 +217,11 @@ public final class ClusterView {
     /** Tells whether pods of this bootstrap may have run, and are not being wiped. */
     public boolean hasStarted() {
         return record.filter(any -> any.isArmed() && !any.wiping()).isPresent();
+    }
+
+    /** etcd's ID of the cluster, as recorded; 0 before the bootstrap. */
+    public long clusterId() {
+        return record.map(BootstrapRecord::clusterId).orElse(0L);
     }
 
     public boolean hasFormed() {
@@ -181,6 +235,13 @@ public final class ClusterView {
 
     public Membership membership() {
         return membership.orElseThrow();
+    }
+
+    /** Tells whether the first answer of etcd is awaited. Until then, members that serve look as if they did not. */
+    public boolean isUnobserved() {
+        return seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
+                && hasFormed()
+                && (unknown.pending() || ClusterTls.werePendingFor(seen, Membership.class));
     }
 
     /** Tells whether the last poll of etcd has failed in this way. */

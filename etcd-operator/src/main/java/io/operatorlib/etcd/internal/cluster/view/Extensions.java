@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.cluster.view;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * The facts that features add to the {@link ClusterView}. The core knows them only through these components.
@@ -15,4 +16,4 @@ public record Extensions(
         RolloutGate.Factory gates,
         RequestedChanges requested,
         OptionalLong databaseBytes,
-        String voterRole) {}
+        Function<ClusterView, String> voterRole) {}
